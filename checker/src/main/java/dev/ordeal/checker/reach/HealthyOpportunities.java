@@ -36,7 +36,9 @@ record HealthyOpportunities(History history, KeyCalls key) {
                     ISOLATED_WRITE,
                     UNREPLICATED_WRITE,
                     UNWRITTEN_WRITE,
-                    UNSYNCED_WRITE ->
+                    UNSYNCED_WRITE,
+                    WRONG_AFTER_CATCH_UP,
+                    WRONG_SNAPSHOT ->
                     0;
         };
     }

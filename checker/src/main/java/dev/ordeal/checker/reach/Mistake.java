@@ -1,5 +1,6 @@
 package dev.ordeal.checker.reach;
 
+import static dev.ordeal.checker.reach.Premise.CAN_REPLACE_LEADER;
 import static dev.ordeal.checker.reach.Premise.CAN_SPARE_NODE;
 import static dev.ordeal.checker.reach.Premise.CLIENTS_STAY;
 import static dev.ordeal.checker.reach.Premise.CUTS_ALL_POWER;
@@ -13,7 +14,11 @@ import static dev.ordeal.checker.reach.Premise.ISOLATES_LEADER;
 import static dev.ordeal.checker.reach.Premise.KILLS_ALL;
 import static dev.ordeal.checker.reach.Premise.KNOWS_LEADER;
 import static dev.ordeal.checker.reach.Premise.MAJORITY_WRITES;
+import static dev.ordeal.checker.reach.Premise.MAY_PROLONG_STRIKES;
+import static dev.ordeal.checker.reach.Premise.RETURNED_NODE_LEADS;
+import static dev.ordeal.checker.reach.Premise.SENDS_SNAPSHOT;
 import static dev.ordeal.checker.reach.Premise.SETS_IF_ABSENT;
+import static dev.ordeal.checker.reach.Premise.TAKES_NODE_AWAY;
 
 import java.util.List;
 import java.util.Locale;
@@ -103,7 +108,33 @@ public enum Mistake {
     UNWRITTEN_WRITE("a write is acknowledged before it is written", KILLS_ALL, HAS_FRESH_KEYS),
 
     /// The same with a power failure.
-    UNSYNCED_WRITE("a write is acknowledged before it is synced", CUTS_ALL_POWER, HAS_FRESH_KEYS);
+    UNSYNCED_WRITE("a write is acknowledged before it is synced", CUTS_ALL_POWER, HAS_FRESH_KEYS),
+
+    /// A node was away while the others acknowledged each kind of change. After its return it became the leader, and answered reads of
+    /// those keys before any overwrite.
+    WRONG_AFTER_CATCH_UP(
+            "a node that was away misses writes or deletes",
+            HAS_REPLICAS,
+            TAKES_NODE_AWAY,
+            MAY_PROLONG_STRIKES,
+            CAN_REPLACE_LEADER,
+            KNOWS_LEADER,
+            HAS_FRESH_KEYS,
+            CAN_SPARE_NODE,
+            RETURNED_NODE_LEADS),
+
+    /// The same, and a log shows that a snapshot was sent after the node's return.
+    WRONG_SNAPSHOT(
+            "a node installs a snapshot wrongly",
+            HAS_REPLICAS,
+            TAKES_NODE_AWAY,
+            MAY_PROLONG_STRIKES,
+            SENDS_SNAPSHOT,
+            CAN_REPLACE_LEADER,
+            KNOWS_LEADER,
+            HAS_FRESH_KEYS,
+            CAN_SPARE_NODE,
+            RETURNED_NODE_LEADS);
 
     /// The mistakes of a system whose reads must be linearizable.
     public static final List<Mistake> OF_READS = List.of(STALE_READ, ISOLATED_READ, DEPOSED_READ);
@@ -111,6 +142,9 @@ public enum Mistake {
     /// The mistakes of a system that must lose no acknowledged change.
     public static final List<Mistake> OF_WRITES =
             List.of(ISOLATED_WRITE, UNREPLICATED_WRITE, UNWRITTEN_WRITE, UNSYNCED_WRITE);
+
+    /// The mistakes of a node that catches up with the others after it was away.
+    public static final List<Mistake> OF_CATCH_UP = List.of(WRONG_AFTER_CATCH_UP, WRONG_SNAPSHOT);
 
     private final String words;
 
@@ -134,7 +168,17 @@ public enum Mistake {
 
     /// Whether an opportunity needs a strike. The others come from the probe before the load.
     public boolean needsStrike() {
-        return this != STALE_READ && (OF_READS.contains(this) || OF_WRITES.contains(this));
+        return this != STALE_READ
+                && Stream.of(OF_READS, OF_WRITES, OF_CATCH_UP)
+                        .anyMatch(group -> group.contains(this));
+    }
+
+    /// The premise that the plan has the probe for this mistake.
+    Premise premiseOfProbe() {
+        if (OF_CATCH_UP.contains(this)) {
+            return Premise.PROBES_CATCH_UP;
+        }
+        return needsStrike() ? Premise.PROBES_STRIKES : Premise.HAS_PROBES;
     }
 
     /// Its name in records, such as `stale-read`.

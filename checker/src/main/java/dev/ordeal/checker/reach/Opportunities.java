@@ -22,6 +22,7 @@ final class Opportunities {
     private final History history;
     private final Probing probing;
     private final List<Outage> isolations;
+    private final List<CatchUpResult> catchUps;
     private final boolean canSpareNode;
     private final Map<Mistake, Long> counts = new EnumMap<>(Mistake.class);
 
@@ -63,6 +64,8 @@ final class Opportunities {
                                         outage -> outage.othersWroteNanos() - outage.inForceNanos())
                                 .min()
                                 .orElse(0));
+        this.catchUps = CatchUpResult.readAll(history);
+        catchUps.forEach(catchUp -> countCatchUp(catchUp, calls));
         outages.forEach(this::index);
         if (!isolations.isEmpty()) {
             calls.where(Call::isAnswered)
@@ -216,6 +219,21 @@ final class Opportunities {
         }
     }
 
+    /// Counts the reads that a node has answered as the leader after catching up. The load was paused, so all are the probe's.
+    private void countCatchUp(CatchUpResult catchUp, Calls calls) {
+        if (!catchUp.hasLed()) {
+            return;
+        }
+        long reads =
+                calls.between(catchUp.readsFromNanos(), catchUp.timeNanos())
+                        .where(call -> call.isServed() && call.node().equals(catchUp.node()))
+                        .size();
+        counts.merge(Mistake.WRONG_AFTER_CATCH_UP, reads, Long::sum);
+        if (catchUp.hadSnapshot()) {
+            counts.merge(Mistake.WRONG_SNAPSHOT, reads, Long::sum);
+        }
+    }
+
     private void addRead(Call call, Outage outage) {
         boolean isAtLeader = call.node().equals(outage.leader());
         add(isAtLeader ? Mistake.DEPOSED_READ : Mistake.ISOLATED_READ, call, outage);
@@ -273,15 +291,17 @@ final class Opportunities {
 
     /// The count of each mistake of the goal, with the first of its premises that does not hold.
     List<TestedMistake> toList() {
-        return probing.mistakes().stream()
-                .map(mistake ->
-                        new TestedMistake(
-                                mistake, count(mistake), findUnmetPremise(mistake).orElse(null)))
-                .toList();
+        return probing.mistakes().stream().map(this::toTestedMistake).toList();
+    }
+
+    private TestedMistake toTestedMistake(Mistake mistake) {
+        Premise unmet = findUnmetPremise(mistake).orElse(null);
+        String advice = unmet == Premise.SENDS_SNAPSHOT ? probing.snapshotAdvice() : "";
+        return new TestedMistake(mistake, count(mistake), unmet, advice);
     }
 
     private Optional<Premise> findUnmetPremise(Mistake mistake) {
-        Premise probe = mistake.needsStrike() ? Premise.PROBES_STRIKES : Premise.HAS_PROBES;
+        Premise probe = mistake.premiseOfProbe();
         // What the record shows of a system means little unless a probe has tried it.
         return Stream.concat(mistake.premises().stream(), Stream.of(Premise.IS_JUDGED, probe))
                 .filter(premise -> !holds(premise, mistake))
@@ -298,8 +318,12 @@ final class Opportunities {
                     KILLS_ALL,
                     CUTS_ALL_POWER,
                     KNOWS_LEADER,
+                    TAKES_NODE_AWAY,
+                    MAY_PROLONG_STRIKES,
+                    CAN_REPLACE_LEADER,
                     HAS_PROBES,
-                    PROBES_STRIKES ->
+                    PROBES_STRIKES,
+                    PROBES_CATCH_UP ->
                     probing.premises().contains(premise);
             case HAS_FRESH_KEYS ->
                     probing.premises().contains(premise) && !FreshKeyEvents.hasFailed(history);
@@ -310,6 +334,11 @@ final class Opportunities {
             case MAJORITY_WRITES ->
                     isExpectedToServeDuring(
                             isolations.stream().filter(outage -> !outage.hitsLeader()).toList());
+            // Without a result, the probe has failed, and the mistake lacks its opportunity.
+            case SENDS_SNAPSHOT ->
+                    catchUps.isEmpty() || catchUps.stream().anyMatch(CatchUpResult::hadSnapshot);
+            case RETURNED_NODE_LEADS ->
+                    catchUps.isEmpty() || catchUps.stream().anyMatch(CatchUpResult::hasLed);
             case CHOOSES_OPERATIONS -> !UnprobedLoad.isIn(history);
             case IS_JUDGED -> !probing.unjudged().contains(mistake);
             case CAN_SPARE_NODE -> canSpareNode;
@@ -329,7 +358,8 @@ final class Opportunities {
 
     /// Says why a required mistake has had no opportunity.
     Gap.NoOpportunity.Reason explainLack(Mistake mistake) {
-        if (!mistake.premises().contains(Premise.HAS_REPLICAS)) {
+        if (!mistake.premises().contains(Premise.HAS_REPLICAS)
+                || Mistake.OF_CATCH_UP.contains(mistake)) {
             return Gap.NoOpportunity.Reason.PROBE_FAILED;
         }
         boolean needsLeader = mistake.premises().contains(Premise.FAILS_OVER);

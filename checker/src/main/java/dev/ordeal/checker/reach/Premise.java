@@ -22,6 +22,22 @@ public enum Premise {
 
     CUTS_ALL_POWER("no requested fault cuts the power of all nodes, as --faults power does"),
 
+    /// A requested fault can cut off, crash or pause a minority of the nodes.
+    TAKES_NODE_AWAY("no requested fault takes one node away, as --faults partition or kill does"),
+
+    /// The user has not fixed the length of the faults.
+    MAY_PROLONG_STRIKES("its probe must prolong a fault: leave out --pace"),
+
+    /// The system can transfer its leadership, or a requested fault can take the leader away.
+    CAN_REPLACE_LEADER(
+            "that node must become the leader: add --faults partition or kill, or a transfer under members"),
+
+    /// A log showed the transfer of a snapshot to the node that caught up.
+    SENDS_SNAPSHOT("no log shows that a snapshot was sent"),
+
+    /// The node that had caught up became the leader.
+    RETURNED_NODE_LEADS("that node did not become the leader"),
+
     /// The checks of the run are known to notice the mistake. Ordeal cannot tell that of a check that the user has programmed.
     IS_JUDGED("the run probes it, but its checks may not notice it"),
 
@@ -52,7 +68,10 @@ public enum Premise {
     HAS_PROBES("the plan has no probe for it"),
 
     /// The plan has probes for its strikes, and is not shrunk.
-    PROBES_STRIKES("the plan has no probe for it");
+    PROBES_STRIKES("the plan has no probe for it"),
+
+    /// The plan has a strike after which a node must catch up, and is not shrunk.
+    PROBES_CATCH_UP("the plan has no probe for it");
 
     private final String whyNot;
 
@@ -65,7 +84,7 @@ public enum Premise {
         return whyNot;
     }
 
-    /// Whether the user decides it by the choice of nodes, faults and checks, and so needs no reminder in the verdict.
+    /// Whether the user decides it by the choice of nodes, faults, settings and checks, and so needs no reminder in the verdict.
     boolean isUsersChoice() {
         return switch (this) {
             case HAS_REPLICAS,
@@ -75,6 +94,10 @@ public enum Premise {
                     CUTS_FOLLOWER,
                     KILLS_ALL,
                     CUTS_ALL_POWER,
+                    TAKES_NODE_AWAY,
+                    MAY_PROLONG_STRIKES,
+                    CAN_REPLACE_LEADER,
+                    SENDS_SNAPSHOT,
                     IS_JUDGED ->
                     true;
             case KNOWS_LEADER,
@@ -85,8 +108,10 @@ public enum Premise {
                     HAS_FRESH_KEYS,
                     SETS_IF_ABSENT,
                     CHOOSES_OPERATIONS,
+                    RETURNED_NODE_LEADS,
                     HAS_PROBES,
-                    PROBES_STRIKES ->
+                    PROBES_STRIKES,
+                    PROBES_CATCH_UP ->
                     false;
         };
     }

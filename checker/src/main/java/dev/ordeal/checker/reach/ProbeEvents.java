@@ -64,7 +64,7 @@ public final class ProbeEvents {
         return disruptions;
     }
 
-    private static List<Foreign> select(String name, History history) {
+    static List<Foreign> select(String name, History history) {
         return history.nemesis(Foreign.class).filter(event -> event.f().equals(name)).toList();
     }
 }

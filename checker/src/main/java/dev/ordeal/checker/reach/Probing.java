@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// @param hasOwnOperations whether the operations are the user's, so that their names say nothing about what they do
 /// @param needsFinishedProbes whether a strike gives opportunities only if its probe has [finished][ProbeEvents#finished]. It is false
 ///     in a record whose runner did not write that event
+/// @param snapshotAdvice tells the user which setting or chore would make the system send a snapshot; empty in a run without replicas
 public record Probing(
         List<Mistake> mistakes,
         Set<Premise> premises,
@@ -29,9 +30,10 @@ public record Probing(
         boolean awaitsFailover,
         List<Mistake> unjudged,
         boolean hasOwnOperations,
-        boolean needsFinishedProbes) {
+        boolean needsFinishedProbes,
+        String snapshotAdvice) {
     public static final Probing NONE =
-            new Probing(List.of(), Set.of(), List.of(), false, false, List.of(), false, false);
+            new Probing(List.of(), Set.of(), List.of(), false, false, List.of(), false, false, "");
 
     public Probing {
         mistakes = List.copyOf(mistakes);
@@ -46,11 +48,7 @@ public record Probing(
     public List<Mistake> listPlannedMistakes() {
         return mistakes.stream()
                 .filter(mistake -> !unjudged.contains(mistake))
-                .filter(mistake ->
-                        premises.contains(
-                                mistake.needsStrike()
-                                        ? Premise.PROBES_STRIKES
-                                        : Premise.HAS_PROBES))
+                .filter(mistake -> premises.contains(mistake.premiseOfProbe()))
                 .filter(mistake ->
                         mistake.premises().stream()
                                 .filter(Premise::isUsersChoice)
@@ -81,7 +79,9 @@ public record Probing(
                         "hasOwnOperations",
                         hasOwnOperations,
                         "needsFinishedProbes",
-                        needsFinishedProbes));
+                        needsFinishedProbes,
+                        "snapshotAdvice",
+                        snapshotAdvice));
     }
 
     /// Reads what [#toFields] has made. A goal without mistakes to test has no such part.
@@ -101,7 +101,8 @@ public record Probing(
                 Boolean.TRUE.equals(fields.get("awaitsFailover")),
                 readMistakes(fields.get("unjudged")),
                 Boolean.TRUE.equals(fields.get("hasOwnOperations")),
-                Boolean.TRUE.equals(fields.get("needsFinishedProbes")));
+                Boolean.TRUE.equals(fields.get("needsFinishedProbes")),
+                fields.get("snapshotAdvice") instanceof String advice ? advice : "");
     }
 
     private static List<Mistake> readMistakes(@Nullable Object ids) {

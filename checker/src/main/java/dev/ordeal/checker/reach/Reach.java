@@ -260,7 +260,7 @@ public final class Reach {
     public List<TestedMistake> mistakes() {
         if (UnprobedLoad.isIn(history)) {
             return Stream.concat(Mistake.OF_READS.stream(), Mistake.OF_WRITES.stream())
-                    .map(mistake -> new TestedMistake(mistake, 0, Premise.CHOOSES_OPERATIONS))
+                    .map(mistake -> new TestedMistake(mistake, 0, Premise.CHOOSES_OPERATIONS, ""))
                     .toList();
         }
         return opportunities().toList();

@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// How far a run has tested one mistake.
 ///
 /// @param unmet the first premise of the mistake that does not hold in this run; null if all do, so that an opportunity is required
-public record TestedMistake(Mistake mistake, long opportunities, @Nullable Premise unmet) {
+/// @param advice what would make that premise hold for this system; empty if the premise says all that is known
+public record TestedMistake(
+        Mistake mistake, long opportunities, @Nullable Premise unmet, String advice) {
     public boolean isRequired() {
         return unmet == null;
     }
@@ -55,6 +57,9 @@ public record TestedMistake(Mistake mistake, long opportunities, @Nullable Premi
         if (unmet != null) {
             figure.put("unmet", unmet.name());
         }
+        if (!advice.isEmpty()) {
+            figure.put("advice", advice);
+        }
         return figure;
     }
 
@@ -69,7 +74,8 @@ public record TestedMistake(Mistake mistake, long opportunities, @Nullable Premi
                         .filter(premise -> premise.name().equals(fields.get("unmet")))
                         .findFirst()
                         .orElse(null);
+        String advice = fields.get("advice") instanceof String text ? text : "";
         return Mistake.withId(String.valueOf(fields.get("mistake")))
-                .map(mistake -> new TestedMistake(mistake, count.longValue(), unmet));
+                .map(mistake -> new TestedMistake(mistake, count.longValue(), unmet, advice));
     }
 }

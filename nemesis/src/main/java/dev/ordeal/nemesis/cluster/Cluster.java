@@ -20,7 +20,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /// Nodes of a replicated system that can be started, injected with faults and healed. Every method is called on the scheduler's thread and
 /// returns at once; the futures complete on that thread. A broken environment completes them with a [ClusterException].
@@ -236,6 +238,13 @@ public interface Cluster extends AutoCloseable {
     /// For each node that should be running, the index of the latest applied entry that has been read from its log, or -1.
     default Map<NodeId, Long> loggedIndexes() {
         return Map.of();
+    }
+
+    /// Returns a test of whether a node has logged a line with this pattern since this call.
+    default BooleanSupplier watchLogs(Pattern pattern) {
+        return new LogWatch(
+                nodes().stream().map(node -> nodeDirectory(node).resolve("node.log")).toList(),
+                pattern);
     }
 
     /// Starts the nodes again that ended by themselves, as their operator would. Completes when they are ready.

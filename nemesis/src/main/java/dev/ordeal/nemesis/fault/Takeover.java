@@ -23,13 +23,20 @@ public record Takeover(long returns, long needed, long leads, long end) {
     ///
     /// @param nodes at least three, the laggard first. The last one is away last
     public List<Absence> absences(List<NodeId> nodes) {
-        int minority = (nodes.size() - 1) / 2;
         List<Absence> absences = new ArrayList<>();
         absences.add(new Absence(nodes.getFirst(), 0, returns));
-        nodes.subList(1, 1 + minority)
-                .forEach(node -> absences.add(new Absence(node, needed, leads)));
-        nodes.subList(nodes.size() - minority, nodes.size())
-                .forEach(node -> absences.add(new Absence(node, leads, end)));
+        selectLeftBehind(nodes).forEach(node -> absences.add(new Absence(node, needed, leads)));
+        selectAwayLast(nodes).forEach(node -> absences.add(new Absence(node, leads, end)));
         return absences;
+    }
+
+    /// Selects the minority that misses the writes after the laggard's return. The nodes are ordered as for [#absences].
+    public static List<NodeId> selectLeftBehind(List<NodeId> nodes) {
+        return nodes.subList(1, 1 + (nodes.size() - 1) / 2);
+    }
+
+    /// Selects the minority that has those writes, and is away during the election. The nodes are ordered as for [#absences].
+    public static List<NodeId> selectAwayLast(List<NodeId> nodes) {
+        return nodes.subList(nodes.size() - (nodes.size() - 1) / 2, nodes.size());
     }
 }

@@ -108,6 +108,11 @@ final class Incarnation implements Host {
     }
 
     @Override
+    public void log(String line) {
+        cluster.logListeners.forEach(listener -> listener.accept(line));
+    }
+
+    @Override
     public void reach(Moment moment) {
         if (machine.process != this) {
             return; // It is starting.

@@ -50,11 +50,14 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
@@ -100,6 +103,7 @@ public final class SimulatedCluster implements Cluster {
     private final @Nullable MessageLog messages;
 
     final Moments moments;
+    final List<Consumer<String>> logListeners = new ArrayList<>();
     private BiConsumer<Delivery, String> onDelivery = (delivery, what) -> {};
 
     /// The injections in force. A list, because they are few, and comparing them is faster than hashing their many links.
@@ -749,6 +753,13 @@ public final class SimulatedCluster implements Cluster {
     /// Records an excused failure of a node. Any other is a [breach][#breach].
     void reportFailure(NodeFailed failure) {
         failureListener.accept(failure);
+    }
+
+    @Override
+    public BooleanSupplier watchLogs(Pattern pattern) {
+        AtomicBoolean isSeen = new AtomicBoolean();
+        logListeners.add(line -> isSeen.compareAndSet(false, pattern.matcher(line).find()));
+        return isSeen::get;
     }
 
     @Override

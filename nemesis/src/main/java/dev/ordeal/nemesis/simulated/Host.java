@@ -35,6 +35,9 @@ public interface Host {
     /// The node has reached a moment, at which a fault may strike it. If that ends the process, this method throws an exception.
     void reach(Moment moment);
 
+    /// Logs a line. A run looks at it as at the output of a real node, to see whether a snapshot was sent.
+    void log(String line);
+
     /// A task of a node.
     @FunctionalInterface
     interface Task {

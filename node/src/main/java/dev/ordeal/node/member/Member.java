@@ -57,6 +57,7 @@ public final class Member {
     private final Environment around;
     private final Journal journal;
     private final Metrics metrics;
+    private final Consumer<String> log;
     private final Consumer<Input> inbox;
     private final Limits limits;
     private final Admission admission;
@@ -90,6 +91,7 @@ public final class Member {
     ///     and the leader's lease use it
     /// @param wall the wall clock in nanoseconds. Only planted bugs use it
     /// @param reading decodes the payload of a command, like [LogCodec#decode]; it may cache results that several members share
+    /// @param log takes the sentences for the operator
     public record Environment(
             Peers peers,
             Journal journal,
@@ -97,7 +99,8 @@ public final class Member {
             Background background,
             LongSupplier clock,
             LongSupplier wall,
-            Function<Bytes, Logged> reading) {
+            Function<Bytes, Logged> reading,
+            Consumer<String> log) {
         /// An environment for a cluster with fixed members.
         public Environment(
                 Map<NodeId, ? extends Peer> peers,
@@ -106,8 +109,9 @@ public final class Member {
                 Background background,
                 LongSupplier clock,
                 LongSupplier wall,
-                Function<Bytes, Logged> reading) {
-            this(Peers.of(peers), journal, metrics, background, clock, wall, reading);
+                Function<Bytes, Logged> reading,
+                Consumer<String> log) {
+            this(Peers.of(peers), journal, metrics, background, clock, wall, reading, log);
         }
     }
 
@@ -159,6 +163,7 @@ public final class Member {
         this.around = around;
         this.journal = around.journal();
         this.metrics = around.metrics();
+        this.log = around.log();
         this.inbox = inbox;
         this.leaderClock = new LeaderClock(around.clock(), sessions.timeout().toMillis());
         this.leaseClock = hooks.clock(around.clock(), around.wall());
@@ -511,6 +516,7 @@ public final class Member {
         lastApplied = snapshot.last().index();
         journal.snapshot(snapshot.last(), machine.digest());
         metrics.installed();
+        log.accept("installed a snapshot of the log up to index " + lastApplied);
     }
 
     // --- Clients

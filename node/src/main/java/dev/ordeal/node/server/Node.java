@@ -88,7 +88,8 @@ final class Node implements Inbox, Runnable {
                                 snapshots::submit,
                                 System::nanoTime,
                                 WallClock::nanos,
-                                LogCodec::decode),
+                                LogCodec::decode,
+                                log),
                         queue::offer);
         streams.flush();
         this.status = member.status();

@@ -88,12 +88,18 @@ final class CheckedMistakes {
         if (spec.workload() instanceof Lock) {
             return mistakes.stream().filter(Mistake::needsStrike).toList();
         }
-        if (Mistakes.isBuiltIn(spec.workload())
-                || scenario.checks().stream().anyMatch(LinearizableCheck::isName)) {
-            return List.of();
+        boolean isBuiltIn = Mistakes.isBuiltIn(spec.workload());
+        if (isBuiltIn || scenario.checks().stream().anyMatch(LinearizableCheck::isName)) {
+            // A node that has caught up shows a wrong state only if its reads must be current, and
+            // only if the probe has a second key for its further writes.
+            boolean judgesCatchUp =
+                    mistakes.contains(Mistake.DEPOSED_READ) && (isBuiltIn || spec.keys() > 1);
+            return judgesCatchUp
+                    ? List.of()
+                    : mistakes.stream().filter(Mistake.OF_CATCH_UP::contains).toList();
         }
         return checksEachChange(scenario)
-                ? mistakes.stream().filter(Mistake.OF_READS::contains).toList()
+                ? mistakes.stream().filter(mistake -> !Mistake.OF_WRITES.contains(mistake)).toList()
                 : mistakes;
     }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.plan;
 
 import dev.ordeal.checker.reach.Gap;
+import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.checker.reach.Obstacle;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.checker.reach.RequestedFault;
@@ -18,7 +19,8 @@ import java.util.stream.Stream;
 /// before and after each, so that no fault hides another.
 ///
 /// @param strikes their times count from the beginning of the extension
-public record Extension(List<Strike> strikes, long lengthNanos) {
+/// @param catchUpPlaces the indexes of those strikes after which a node must [catch up][ProbePlan#catchUpStrikes]
+public record Extension(List<Strike> strikes, long lengthNanos, List<Integer> catchUpPlaces) {
     private static final long SECOND = 1_000_000_000L;
 
     /// The rest in each attempt, if the clients have missed answers. Otherwise it is always the first.
@@ -33,6 +35,7 @@ public record Extension(List<Strike> strikes, long lengthNanos) {
 
     public Extension {
         strikes = List.copyOf(strikes);
+        catchUpPlaces = List.copyOf(catchUpPlaces);
     }
 
     /// In real time, even an unresponsive cluster gets one attempt, because the machine may have been busy.
@@ -96,7 +99,17 @@ public record Extension(List<Strike> strikes, long lengthNanos) {
             strikes.add(new Strike(0, at, duration, fault, random.nextLong()));
             at += duration + rest;
         }
-        return strikes.isEmpty() ? Optional.empty() : Optional.of(new Extension(strikes, at));
+        List<Integer> catchUpPlaces = new ArrayList<>();
+        if (gaps.stream().anyMatch(Extension::lacksCatchUp)) {
+            Fault fault = new ProbePlanner(scenario).listAbsences().getFirst().fault();
+            long duration = durationNanos(fault, scenario);
+            catchUpPlaces.add(strikes.size());
+            strikes.add(new Strike(0, at, duration, fault, random.nextLong()));
+            at += duration + rest;
+        }
+        return strikes.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Extension(strikes, at, catchUpPlaces));
     }
 
     /// Selects the faults of two strikes for each mistake that has had no opportunity.
@@ -111,6 +124,11 @@ public record Extension(List<Strike> strikes, long lengthNanos) {
                 // The runner aims them at the leader and at a follower in turn.
                 .flatMap(fault -> Stream.of(fault, fault))
                 .toList();
+    }
+
+    private static boolean lacksCatchUp(Gap gap) {
+        return gap instanceof Gap.NoOpportunity lack
+                && Mistake.OF_CATCH_UP.contains(lack.mistake());
     }
 
     /// Whether more time or more strikes can help.
@@ -175,6 +193,14 @@ public record Extension(List<Strike> strikes, long lengthNanos) {
                 .toList();
     }
 
+    /// Returns the probes of a plan, with those of this extension.
+    ///
+    /// @param added its [numbered strikes][#strikesFrom]
+    public ProbePlan addProbes(ProbePlan probes, List<Strike> added) {
+        return probes.holding(added)
+                .catchingUpAfter(catchUpPlaces.stream().map(added::get).toList());
+    }
+
     public Scenario appendedTo(Scenario scenario) {
         RunSpec spec = scenario.spec();
         Duration more = Duration.ofSeconds(Math.ceilDiv(lengthNanos, SECOND));
@@ -183,6 +209,6 @@ public record Extension(List<Strike> strikes, long lengthNanos) {
         return scenario.with(
                         spec.withTime(spec.time().plus(more)),
                         scenario.plan().extended(SpareClients.removedFrom(scenario), more, added))
-                .withRules(rules.with(rules.probes().holding(added)));
+                .withRules(rules.with(addProbes(rules.probes(), added)));
     }
 }

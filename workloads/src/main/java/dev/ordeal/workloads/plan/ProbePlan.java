@@ -12,15 +12,22 @@ import java.util.stream.Stream;
 /// @param awaitsFailover false if the user has set the pace, so that no strike may last longer than planned
 /// @param heldStrikes the ids of the strikes that are not healed before their probe has finished. If such a strike isolates a node,
 ///     it is aimed at the leader, and lasts until the other nodes serve
+/// @param catchUpStrikes the ids of those held strikes that take a node away, so that it must catch up. The run then makes that node the
+///     leader, with further strikes of the requested faults or with a transfer, and reads from it
 public record ProbePlan(
         boolean sendsProbes,
         boolean probesFreshKeys,
         boolean awaitsFailover,
-        List<Integer> heldStrikes) {
-    public static final ProbePlan NONE = new ProbePlan(false, false, false, List.of());
+        List<Integer> heldStrikes,
+        List<Integer> catchUpStrikes) {
+    /// While a node is away to catch up later, the others get this many writes, so that a system with small settings compacts its log.
+    public static final int CATCH_UP_WRITES = 100;
+
+    public static final ProbePlan NONE = new ProbePlan(false, false, false, List.of(), List.of());
 
     public ProbePlan {
         heldStrikes = List.copyOf(heldStrikes);
+        catchUpStrikes = List.copyOf(catchUpStrikes);
     }
 
     /// Whether this strike waits for its probe.
@@ -38,6 +45,19 @@ public record ProbePlan(
                         .distinct()
                         .sorted()
                         .toList();
-        return new ProbePlan(true, probesFreshKeys, awaitsFailover, ids);
+        return new ProbePlan(true, probesFreshKeys, awaitsFailover, ids, catchUpStrikes);
+    }
+
+    /// Whether a node must catch up after this strike.
+    public boolean catchesUpAfter(Strike strike) {
+        return catchUpStrikes.contains(strike.id());
+    }
+
+    /// The same plan, in which these strikes are held too, and a node must catch up after them.
+    ProbePlan catchingUpAfter(List<Strike> strikes) {
+        List<Integer> ids =
+                Stream.concat(catchUpStrikes.stream(), strikes.stream().map(Strike::id)).toList();
+        return new ProbePlan(
+                sendsProbes, probesFreshKeys, awaitsFailover, holding(strikes).heldStrikes, ids);
     }
 }

@@ -9,10 +9,14 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.system.Compaction;
+import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Leadership;
+import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.workloads.plan.Absences.Absence;
 import dev.ordeal.workloads.plan.Disruptions.Role;
 import dev.ordeal.workloads.workload.Mistakes;
 import java.util.ArrayList;
@@ -23,6 +27,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Works out which [mistakes][Mistake] the run of a plan can test, and gives a new plan the probes and strikes for them.
@@ -33,6 +38,7 @@ public final class ProbePlanner {
     private final RunSpec spec;
     private final Services services;
     private final Disruptions disruptions;
+    private final Absences absences;
     private final List<Mistake> mistakes;
     private final boolean hasReplicas;
 
@@ -41,6 +47,7 @@ public final class ProbePlanner {
         this.spec = scenario.spec();
         this.services = spec.services();
         this.disruptions = new Disruptions(services.nodes());
+        this.absences = new Absences(services.nodes(), spec.faults());
         this.mistakes = CheckedMistakes.find(scenario, disruptions);
         this.hasReplicas =
                 !mistakes.isEmpty()
@@ -124,6 +131,38 @@ public final class ProbePlanner {
                 .findFirst();
     }
 
+    /// Lists the ways in which the run can take a node away that must then catch up, the most useful first; empty if it has no such
+    /// mistake to test.
+    List<Absence> listAbsences() {
+        return hasReplicas && mistakes.contains(Mistake.WRONG_AFTER_CATCH_UP)
+                ? absences.listPossible()
+                : List.of();
+    }
+
+    /// Returns the pattern of the log lines that show the transfer of a snapshot.
+    public Pattern compileTransferPattern() {
+        return Compaction.compileTransferPattern(
+                KnownSystems.named(spec.system())
+                        .map(system -> Explorable.of(system).transferLines())
+                        .orElse(List.of()));
+    }
+
+    /// Whether a requested fault kills all nodes together.
+    public boolean killsAllNodes() {
+        return selectFault(Premise.KILLS_ALL).isPresent();
+    }
+
+    /// Whether the run has a means to make another node the leader.
+    private boolean canReplaceLeader() {
+        boolean transfers =
+                KnownSystems.named(spec.system())
+                        .filter(system ->
+                                system instanceof Membership members
+                                        && members.whyNoTransfer().isEmpty())
+                        .isPresent();
+        return transfers || absences.canTakeLeaderAway();
+    }
+
     /// What the goal of the run says about mistakes.
     Probing toProbing() {
         if (mistakes.isEmpty()) {
@@ -145,11 +184,21 @@ public final class ProbePlanner {
                 premises);
         addIf(probes.sendsProbes(), Premise.HAS_PROBES, premises);
         // Shrinking drops the requests together with the strikes that a probe would need.
-        addIf(
+        boolean probesItsStrikes =
                 probes.sendsProbes()
                         && probesStrikes()
-                        && !scenario.plan().requests().entries().isEmpty(),
-                Premise.PROBES_STRIKES,
+                        && !scenario.plan().requests().entries().isEmpty();
+        addIf(probesItsStrikes, Premise.PROBES_STRIKES, premises);
+        addIf(
+                probesItsStrikes && scenario.strikes().stream().anyMatch(probes::catchesUpAfter),
+                Premise.PROBES_CATCH_UP,
+                premises);
+        boolean takesNodeAway = !listAbsences().isEmpty();
+        addIf(takesNodeAway, Premise.TAKES_NODE_AWAY, premises);
+        addIf(takesNodeAway && canReplaceLeader(), Premise.CAN_REPLACE_LEADER, premises);
+        addIf(
+                !probes.sendsProbes() || probes.awaitsFailover(),
+                Premise.MAY_PROLONG_STRIKES,
                 premises);
         return new Probing(
                 mistakes,
@@ -159,7 +208,11 @@ public final class ProbePlanner {
                 probes.awaitsFailover(),
                 CheckedMistakes.findUnjudged(scenario, mistakes),
                 hasOwnOperations,
-                /* needsFinishedProbes= */ true);
+                /* needsFinishedProbes= */ true,
+                KnownSystems.named(spec.system())
+                        .filter(system -> takesNodeAway)
+                        .map(system -> Compaction.advise(system, ProbePlan.CATCH_UP_WRITES))
+                        .orElse(""));
     }
 
     /// Lists the mistakes that the plan has probes for. Its run may still show that the system has no opportunity for one.
@@ -185,16 +238,21 @@ public final class ProbePlanner {
         for (Kind kind : probesStrikes() ? Kind.values() : new Kind[0]) {
             held.addAll(selectHeldStrikes(kind, strikes, pace));
         }
+        List<Strike> catchUps =
+                probesStrikes() && pace.chosen() == null
+                        ? selectCatchUpStrike(strikes, held, pace).stream().toList()
+                        : List.of();
         strikes.sort(Comparator.comparingLong(Strike::atNanos));
         boolean isBuiltIn = Mistakes.isBuiltIn(spec.workload());
-        if (!isBuiltIn && held.isEmpty()) {
+        if (!isBuiltIn && held.isEmpty() && catchUps.isEmpty()) {
             return scenario;
         }
         // A key beyond those of the load is not one that the user's own operations would have.
         boolean usesFreshKeys = isBuiltIn && !hasFixedKeys;
-        ProbePlan probes = new ProbePlan(true, usesFreshKeys, pace.chosen() == null, List.of());
+        ProbePlan probes =
+                new ProbePlan(true, usesFreshKeys, pace.chosen() == null, List.of(), List.of());
         return scenario.with(scenario.plan().withStrikes(strikes))
-                .withRules(scenario.rules().with(probes.holding(held)));
+                .withRules(scenario.rules().with(probes.holding(held).catchingUpAfter(catchUps)));
     }
 
     /// Selects the strikes that wait for their probes, the earliest first. A strike of another variant gets the fault that is needed,
@@ -215,6 +273,29 @@ public final class ProbePlanner {
             }
         }
         return held;
+    }
+
+    /// Selects the strike after which a node must catch up; empty if no requested fault takes a node away. It is the last one that can
+    /// do so and is not held yet, because the held ones show whether the system fails over. If there is none, one is added.
+    private Optional<Strike> selectCatchUpStrike(
+            List<Strike> strikes, List<Strike> held, FaultPace pace) {
+        List<Absence> possible = listAbsences();
+        if (possible.isEmpty()) {
+            return Optional.empty();
+        }
+        Absence best = possible.getFirst();
+        for (int place = strikes.size() - 1; place >= 0; place--) {
+            Strike strike = strikes.get(place);
+            if (!held.contains(strike)
+                    && strike.moment() == null
+                    && strike.course() == null
+                    && mayReplace(strike.fault(), best.fault())) {
+                strikes.set(place, strike.withFault(best.fault()));
+                return Optional.of(strikes.get(place));
+            }
+        }
+        strikes.add(drawLastStrike(best.fault(), strikes, pace));
+        return Optional.of(strikes.getLast());
     }
 
     /// Makes the strike at this place cause the disruption, if need be with the other fault. Returns whether that is possible.

@@ -42,7 +42,12 @@ public final class Mistakes {
     /// @param checks those of the workload at the level that the system claims
     /// @param lacking the operations that the system does not have
     public static List<Mistake> of(Workload workload, List<String> checks, Set<String> lacking) {
-        return select(workload).mistakes(checks).stream()
+        List<Mistake> named = select(workload).mistakes(checks);
+        // A lock that stays held would block the further changes of the probe.
+        boolean catchesUp =
+                named.contains(Mistake.UNREPLICATED_WRITE) && !(workload instanceof Lock);
+        return Stream.concat(
+                        named.stream(), catchesUp ? Mistake.OF_CATCH_UP.stream() : Stream.empty())
                 .filter(mistake -> !(OF_CAS.contains(mistake) && lacking.contains(Operation.CAS)))
                 .sorted()
                 .toList();

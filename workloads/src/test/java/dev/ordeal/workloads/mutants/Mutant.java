@@ -14,6 +14,9 @@ public enum Mutant implements Flaw {
     PAUSED_LEADER_READS_LOCALLY(Mistake.DEPOSED_READ, "pause", "register"),
     WRITES_LATE(Mistake.UNWRITTEN_WRITE, "kill", Names.DURABLE),
     NEVER_SYNCS(Mistake.UNSYNCED_WRITE, "power", Names.DURABLE),
+    CATCH_UP_SKIPS_ENTRIES(Mistake.WRONG_AFTER_CATCH_UP, "kill", Names.LINEARIZABLE + " queue"),
+    SNAPSHOT_KEEPS_DELETED_KEYS(Mistake.WRONG_SNAPSHOT, "partition", "kv"),
+    SNAPSHOT_ONLY_ADDS_KEYS(Mistake.WRONG_SNAPSHOT, "partition", Names.LINEARIZABLE + " queue"),
 
     WRITE_KEEPS_OLD_VALUE(Mistake.STALE_READ, "none", "register"),
     // These two need a key without a value, which a run with --fixed-keys may not have. No mistake

@@ -29,6 +29,9 @@ final class RaftNode implements SimulatedNode {
     /// A node has missed the others after this time, or after an election timeout if that is longer.
     private static final long LONELY_NANOS = 500_000_000L;
 
+    /// A follower that lacks more committed entries than this gets a snapshot.
+    private static final int KEPT_ENTRIES = 50;
+
     /// @param operation null for the first entry of a leader
     /// @param result what the client gets in place of the outcome; null: the outcome
     private record Entry(
@@ -40,7 +43,15 @@ final class RaftNode implements SimulatedNode {
 
     private record RequestVote(long term, int length, long lastTerm) {}
 
-    private record Append(long term, int after, long afterTerm, List<Entry> entries, int commit) {}
+    /// @param snapshot the leader's state at `commit`; null unless the receiver is far behind. It still gets the entries, because this
+    ///     store never compacts its log
+    private record Append(
+            long term,
+            int after,
+            long afterTerm,
+            List<Entry> entries,
+            int commit,
+            @Nullable StoreData snapshot) {}
 
     /// @param index how much of the log matches, or from where the leader should try again
     private record Reply(long term, boolean isYes, int index) {}
@@ -209,9 +220,10 @@ final class RaftNode implements SimulatedNode {
         int after = next.getOrDefault(peer.node(), 0);
         List<Entry> entries = List.copyOf(log.subList(after, log.size()));
         next.put(peer.node(), log.size());
+        StoreData snapshot = commit - after > KEPT_ENTRIES ? data.copy() : null;
         send(
                 peer,
-                new Append(vote.term, after, termAt(after), entries, commit),
+                new Append(vote.term, after, termAt(after), entries, commit, snapshot),
                 reply -> {
                     if (reply.isYes) {
                         matched.merge(peer.node(), reply.index, Math::max);
@@ -298,8 +310,19 @@ final class RaftNode implements SimulatedNode {
                                 : append.entries.getLast().term)) {
             store(new Stored(append.after, append.entries));
         }
+        if (append.snapshot != null && append.commit > commit) {
+            install(append.snapshot, append.commit);
+        }
         applyUpTo(Math.min(append.commit, end));
         return new Reply(vote.term, true, end);
+    }
+
+    private void install(StoreData snapshot, int length) {
+        commit = length;
+        if (mutant != Mutant.CATCH_UP_SKIPS_ENTRIES) {
+            data.install(snapshot);
+            host.log("installed a snapshot");
+        }
     }
 
     @Override

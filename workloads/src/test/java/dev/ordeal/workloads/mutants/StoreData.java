@@ -31,6 +31,18 @@ final class StoreData {
         return copy;
     }
 
+    void install(StoreData snapshot) {
+        snapshot.states.forEach((key, state) -> {
+            boolean keepsOwn =
+                    (mutant == Mutant.SNAPSHOT_KEEPS_DELETED_KEYS && state == null)
+                            || (mutant == Mutant.SNAPSHOT_ONLY_ADDS_KEYS
+                                    && states.containsKey(key));
+            if (!keepsOwn) {
+                states.put(key, state);
+            }
+        });
+    }
+
     Completion apply(Operation operation, long nowNanos) {
         if (operation.f().equals(Operation.TXN)) {
             StoreData before = mutant == Mutant.TRANSACTION_READS_BEFORE_ITS_WRITES ? copy() : this;

@@ -93,7 +93,8 @@ final class TestMember {
                                 task -> CompletableFuture.failedFuture(new AssertionError(task)),
                                 () -> nanos,
                                 () -> nanos,
-                                LogCodec::decode),
+                                LogCodec::decode,
+                                sentence -> {}),
                         inbox::add);
         while (member.status().role() != Role.LEADER) {
             member.tick();

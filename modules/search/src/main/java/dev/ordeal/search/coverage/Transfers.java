@@ -6,7 +6,7 @@ import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.NemesisEvent.FaultLifted;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
-import dev.ordeal.nemesis.system.LogRules;
+import dev.ordeal.nemesis.system.Compaction;
 import dev.ordeal.virtual.protocol.Shapes;
 import dev.ordeal.virtual.world.Event;
 import java.io.Serializable;
@@ -34,11 +34,6 @@ public record Transfers(int logged, int inTraffic, List<String> events) implemen
 
     public static final Transfers NONE = new Transfers(0, 0, List.of());
 
-    /// What common libraries log. A restarted node also "loads" or "restores" its own snapshot, so those words are missing.
-    private static final Pattern USUAL_LINES =
-            Pattern.compile(
-                    "(?i)\\b(install(s|ed|ing)?|receiv(es|ed|ing)|sen(ds|t|ding)) ((an?|the|remote|incoming|database|merged) )*snapshot|\\bfull (re)?sync");
-
     /// How long after its return a node may still get a snapshot because of its absence.
     private static final long CATCH_UP_NANOS = 10_000_000_000L;
 
@@ -63,13 +58,13 @@ public record Transfers(int logged, int inTraffic, List<String> events) implemen
 
     /// Finds the transfers of a run.
     ///
-    /// @param lines the [rules][LogRules] for the lines that show one; empty: the usual lines and the traffic count
+    /// @param lines the [rules][dev.ordeal.nemesis.system.LogRules] for the lines that show one; empty: the usual lines and the traffic count
     public static Transfers find(History history, List<Event> events, List<String> lines) {
         List<Lag> lags = findLags(history);
         if (lags.isEmpty()) {
             return NONE;
         }
-        Pattern pattern = lines.isEmpty() ? USUAL_LINES : LogRules.anyOf(lines);
+        Pattern pattern = Compaction.compileTransferPattern(lines);
         List<Event> logs =
                 events.stream()
                         .filter(event -> !event.line().isEmpty())

@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.fault.Kill;
 import dev.ordeal.nemesis.fault.KillForGood;
 import dev.ordeal.nemesis.fault.Takeover;
 import dev.ordeal.nemesis.fault.Target;
+import dev.ordeal.nemesis.system.Compaction;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -26,7 +27,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 
 /// Draws the tries in which a node must catch up. They have [a load of their own][CatchUpLoad], and [strikes][CatchUpStrikes] at the
 /// events that earlier transfers have shown.
@@ -50,10 +50,6 @@ final class CatchUpPlanner {
     private static final int MIN_WRITES = 100;
 
     private static final int MAX_WRITES = 700;
-
-    /// The names of settings and chores that may decide when a log is compacted.
-    private static final Pattern COMPACTION =
-            Pattern.compile("(?i)snap|compact|trailing|truncat|retain|retention|checkpoint");
 
     private final Swarm swarm;
     private final StateSizes sizes;
@@ -224,7 +220,7 @@ final class CatchUpPlanner {
         Explorable.of(system)
                 .settings()
                 .forEach((name, values) -> {
-                    if (COMPACTION.matcher(name).find()
+                    if (Compaction.NAMES.matcher(name).find()
                             && rng.percent(Weights.CATCH_UP_SMALLEST_SETTING_PERCENT)) {
                         values.stream()
                                 .filter(value -> value.matches("[1-9]\\d{0,17}"))
@@ -240,10 +236,10 @@ final class CatchUpPlanner {
         Explorable explorable = Explorable.of(system);
         Optional<String> setting =
                 explorable.settings().keySet().stream()
-                        .filter(COMPACTION.asPredicate())
+                        .filter(Compaction.NAMES.asPredicate())
                         .findFirst();
         Optional<String> chore =
-                explorable.chores().stream().filter(COMPACTION.asPredicate()).findFirst();
+                explorable.chores().stream().filter(Compaction.NAMES.asPredicate()).findFirst();
         return setting.map(name ->
                         "give the setting %s a smaller value, and add one for the entries that a log keeps after a snapshot"
                                 .formatted(name))

@@ -107,7 +107,8 @@ public final class ExternalLoad implements Load {
         }
         RunSpec next = spec.withSeed(spec.seed() + periods.size());
         Extension more =
-                new Extension(RunPlan.strikes(next, FaultPace.USUAL), spec.time().toNanos());
+                new Extension(
+                        RunPlan.strikes(next, FaultPace.USUAL), spec.time().toNanos(), List.of());
         return runPeriod(more.strikesFrom(time.nanos() - startedNanos, planned), limit)
                 .thenCompose(lifted -> runFurtherPeriods(limit));
     }

@@ -98,6 +98,10 @@ final class Isolations {
                 });
     }
 
+    boolean needsEveryNode() {
+        return needsEveryNode;
+    }
+
     StrikeProbe newProbe(ProbeTurns.Turn turn, Disruption disruption) {
         return new Isolation(turn, disruption);
     }

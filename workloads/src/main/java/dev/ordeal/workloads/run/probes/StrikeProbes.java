@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.DefinedFault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Disruptions;
+import dev.ordeal.workloads.plan.Extension;
 import dev.ordeal.workloads.plan.ProbePlan;
 import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -26,7 +27,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/// Gives a probe to each strike that isolates a node or crashes all of them, one probe at a time. Most probes take what time their
+/// Gives a probe to each strike that isolates a node or crashes all of them, and to the one after which a node must catch up, one probe at a time. Most probes take what time their
 /// strike leaves them. A [held strike][ProbePlan#heldStrikes] waits for its probe instead, and the following strikes wait for it.
 final class StrikeProbes implements StrikeProber {
     private final RunSpec spec;
@@ -39,6 +40,7 @@ final class StrikeProbes implements StrikeProber {
     private final boolean hasReplicas;
     private final ProbeTurns turns;
     private final Isolations isolations;
+    private final CatchUpProbe catchUp;
     private final StrikeQueue queue = new StrikeQueue();
     private final Recorder recorder;
     private ProbePlan plan;
@@ -67,6 +69,8 @@ final class StrikeProbes implements StrikeProber {
         this.hasReplicas = planner.hasReplicas();
         this.turns = new ProbeTurns(calls, recorder, recovery, load, spec.cluster().isRealTime());
         this.isolations = new Isolations(spec, planner, cluster, recorder, calls, recovery, load);
+        this.catchUp =
+                new CatchUpProbe(scenario, cluster, recorder, calls, recovery, load, isolations);
         planned.stream().filter(this::isHeld).forEach(strike -> pending.add(strike.id()));
     }
 
@@ -76,7 +80,9 @@ final class StrikeProbes implements StrikeProber {
             long isolations =
                     planned.stream()
                             .filter(strike ->
-                                    isHeld(strike) && disruptions.canIsolate(strike.fault()))
+                                    isHeld(strike)
+                                            && !plan.catchesUpAfter(strike)
+                                            && disruptions.canIsolate(strike.fault()))
                             .count();
             calls.keys.borrowed.keepUnchanged(Math.toIntExact(isolations));
         }
@@ -88,8 +94,8 @@ final class StrikeProbes implements StrikeProber {
     }
 
     @Override
-    public void hold(List<Strike> strikes) {
-        plan = plan.holding(strikes);
+    public void hold(Extension extension, List<Strike> added) {
+        plan = extension.addProbes(plan, added);
     }
 
     @Override
@@ -134,16 +140,26 @@ final class StrikeProbes implements StrikeProber {
         if (!isHeld(strike) || !hasReplicas) {
             return drawn;
         }
+        if (plan.catchesUpAfter(strike)) {
+            return catchUp.aim(strike, drawn, leader);
+        }
         boolean hasLaterStrike =
                 planned.stream()
                         .filter(other ->
-                                isHeld(other) && other.fault().kind().equals(strike.fault().kind()))
+                                isHeld(other)
+                                        && !plan.catchesUpAfter(other)
+                                        && other.fault().kind().equals(strike.fault().kind()))
                         .anyMatch(other -> other.atNanos() > strike.atNanos());
         return isolations.choice.aim(strike, drawn, leader, hasLaterStrike);
     }
 
     @Override
     public StrikeProbe attachTo(Strike strike, Course course, Optional<NodeId> leader) {
+        if (plan.catchesUpAfter(strike)) {
+            return catchUp.findAbsence(strike, course, leader)
+                    .map(absence -> catchUp.newProbe(turns.begin(strike, plan), absence))
+                    .orElse(StrikeProbe.NONE);
+        }
         Disruption disruption = disruptions.classify(strike.fault(), course, leader).orElse(null);
         boolean isHeld = isHeld(strike);
         boolean isReady = turns.isFree() && strike.moment() == null && strike.trigger() == null;

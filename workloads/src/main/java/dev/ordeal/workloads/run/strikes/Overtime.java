@@ -43,6 +43,9 @@ public final class Overtime {
     /// The planned strikes, followed by the added ones.
     private final List<Strike> strikes;
 
+    /// The indexes of the strikes after which a node must catch up, among the added ones.
+    private final List<Integer> catchUpPlaces = new ArrayList<>();
+
     private @Nullable Strikes current;
     private long loadStartNanos;
     private long endNanos;
@@ -137,8 +140,10 @@ public final class Overtime {
 
     private CompletableFuture<Void> strike(Extension extension, LoadTime time) {
         List<Strike> added = extension.strikesFrom(time.nanos() - loadStartNanos, strikes);
+        int earlierAdded = strikes.size() - scenario.strikes().size();
+        extension.catchUpPlaces().forEach(place -> catchUpPlaces.add(earlierAdded + place));
         strikes.addAll(added);
-        prober.hold(added);
+        prober.hold(extension, added);
         current =
                 new Strikes(
                         cluster, recorder, added, scenario.spec().cluster(), time.over(), prober);
@@ -161,6 +166,6 @@ public final class Overtime {
             return Optional.empty();
         }
         long length = Math.max(added.getLast().endNanos(), endNanos - loadStartNanos - planned);
-        return Optional.of(new Extension(added, length).appendedTo(scenario));
+        return Optional.of(new Extension(added, length, catchUpPlaces).appendedTo(scenario));
     }
 }

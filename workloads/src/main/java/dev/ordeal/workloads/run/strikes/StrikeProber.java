@@ -3,6 +3,7 @@ package dev.ordeal.workloads.run.strikes;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.workloads.plan.Extension;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,6 @@ public interface StrikeProber {
         return false;
     }
 
-    /// Lets these strikes, which were added to the plan, wait for their probes.
-    default void hold(List<Strike> strikes) {}
+    /// Lets the strikes that an extension has added to the plan wait for their probes.
+    default void hold(Extension extension, List<Strike> added) {}
 }

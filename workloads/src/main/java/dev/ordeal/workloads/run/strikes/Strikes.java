@@ -190,6 +190,12 @@ public final class Strikes {
                                 .forEach(strike -> recorder.recordSkipped(strike, LOAD_OVER)));
     }
 
+    /// Injects a strike with a fixed course at once, in place of [#run]. Completes when it has been lifted.
+    public CompletableFuture<Void> runNow(Strike strike) {
+        startedNanos = scheduler.nanos();
+        return aimAndInject(strike, Optional.empty()).thenAccept(took -> {});
+    }
+
     /// Whether the strike runs independently of the foreground strikes. In real time those may be delayed, so a background fault
     /// that is planned for exactly the same period as one of them runs in the foreground, too.
     private boolean runsInBackground(Strike strike) {

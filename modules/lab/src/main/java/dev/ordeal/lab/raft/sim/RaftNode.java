@@ -111,7 +111,8 @@ final class RaftNode implements SimulatedNode {
                                 this::write,
                                 host.clock(),
                                 () -> livedNanos,
-                                around.reading()),
+                                around.reading(),
+                                host::log),
                         inputs::add);
     }
 

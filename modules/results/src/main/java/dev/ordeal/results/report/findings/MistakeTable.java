@@ -40,9 +40,10 @@ public record MistakeTable(List<Row> rows) {
                     mistake,
                     Descriptions.count(count) + (count == 1 ? " opportunity" : " opportunities"));
         }
+        String advice = tested.advice().isEmpty() ? "" : ": " + tested.advice();
         return tested.unmet() == null
                 ? new Row("?", mistake, "no opportunity")
-                : new Row("–", mistake, "not tested: " + tested.unmet().whyNot());
+                : new Row("–", mistake, "not tested: " + tested.unmet().whyNot() + advice);
     }
 
     /// The row of a check that compares the nodes with each other, and counts that by itself.

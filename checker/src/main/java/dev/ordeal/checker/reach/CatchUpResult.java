@@ -1,0 +1,53 @@
+package dev.ordeal.checker.reach;
+
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// The event that ends the probe in which a node is taken away, catches up, and is asked for the keys that changed meanwhile.
+///
+/// @param readsFromNanos the time of the history at which the reads at the node began. They ended at `timeNanos`
+/// @param hasLed whether the node was the leader before and after those reads, so that it answered from its own state
+/// @param hadSnapshot whether a log showed the transfer of a snapshot after the node's return
+public record CatchUpResult(
+        long timeNanos, String node, long readsFromNanos, boolean hasLed, boolean hadSnapshot) {
+    private static final String EVENT = "catch-up-probed";
+
+    public NemesisEvent toEvent() {
+        return new Foreign(
+                timeNanos,
+                EVENT,
+                new TreeMap<>(
+                        Map.of(
+                                "node",
+                                node,
+                                "readsFrom",
+                                readsFromNanos,
+                                "hasLed",
+                                hasLed,
+                                "hadSnapshot",
+                                hadSnapshot)));
+    }
+
+    static List<CatchUpResult> readAll(History history) {
+        List<CatchUpResult> results = new ArrayList<>();
+        for (Foreign event : ProbeEvents.select(EVENT, history)) {
+            Map<String, ?> fields = event.value();
+            if (fields.get("node") instanceof String node
+                    && fields.get("readsFrom") instanceof Number readsFrom) {
+                results.add(
+                        new CatchUpResult(
+                                event.timeNanos(),
+                                node,
+                                readsFrom.longValue(),
+                                Boolean.TRUE.equals(fields.get("hasLed")),
+                                Boolean.TRUE.equals(fields.get("hadSnapshot"))));
+            }
+        }
+        return results;
+    }
+}

@@ -1,0 +1,55 @@
+package dev.ordeal.nemesis.system;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/// Recognizes what has to do with the compaction of a system's log: the settings and chores that cause it, and the log lines of a node
+/// that needs a snapshot because of it.
+public final class Compaction {
+    /// The names of options, settings and chores that may decide when a log is compacted.
+    public static final Pattern NAMES =
+            Pattern.compile("(?i)snap|compact|trailing|truncat|retain|retention|checkpoint");
+
+    /// What common libraries log. A restarted node also "loads" or "restores" its own snapshot, so those words are missing.
+    private static final Pattern USUAL_LINES =
+            Pattern.compile(
+                    "(?i)\\b(install(s|ed|ing)?|receiv(es|ed|ing)|sen(ds|t|ding)) ((an?|the|remote|incoming|database|merged) )*snapshot|\\bfull (re)?sync");
+
+    private Compaction() {}
+
+    /// Returns the pattern of the log lines that show the transfer of a snapshot.
+    ///
+    /// @param transferLines the system's own [rules][Explorable#transferLines]; empty: the usual words count
+    public static Pattern compileTransferPattern(List<String> transferLines) {
+        return transferLines.isEmpty() ? USUAL_LINES : LogRules.anyOf(transferLines);
+    }
+
+    /// Tells the user which option, chore or setting would make the system compact its log within so many writes of a run.
+    public static String advise(TestedSystem system, int writes) {
+        Explorable explorable = Explorable.of(system);
+        String addSetting =
+                "if it has snapshots, add a setting or chore that compacts its log within %s writes"
+                        .formatted(writes);
+        return findName(system.options().stream().map(SystemOption::name).toList())
+                .map(option -> "add --%s %s".formatted(option, writes / 5))
+                .or(() ->
+                        findName(List.copyOf(explorable.settings().keySet()))
+                                .map(setting ->
+                                        "that needs a first value of the setting %s below %s, or ordeal explore, which varies it"
+                                                .formatted(setting, writes / 2)))
+                .or(() ->
+                        findName(explorable.chores())
+                                .map(
+                                        "the chore %s must be among --faults, and drop the entries that it covers"
+                                                ::formatted))
+                .orElse(
+                        explorable.transferLines().isEmpty()
+                                ? addSetting + ", and log.transfers"
+                                : addSetting);
+    }
+
+    private static Optional<String> findName(List<String> names) {
+        return names.stream().filter(NAMES.asPredicate()).findFirst();
+    }
+}

@@ -1,0 +1,61 @@
+package dev.ordeal.workloads.run.probes;
+
+import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.fault.Course;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.run.control.LoadTime;
+import dev.ordeal.workloads.run.recording.Recorder;
+import dev.ordeal.workloads.run.strikes.StrikeProber;
+import dev.ordeal.workloads.run.strikes.Strikes;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+/// Injects the strikes that a probe needs beyond those of the plan. They are recorded like all others.
+final class ProbeStrikes {
+    /// Their ids begin this far after those of the plan, which leaves room for the strikes that an extension adds.
+    private static final int ID_GAP = 1_000;
+
+    /// The probe lifts its strikes long before this time is over.
+    private static final long MAX_NANOS = 600_000_000_000L;
+
+    private final Cluster cluster;
+    private final Recorder recorder;
+    private final ClusterKind kind;
+    private final LoadTime load;
+    private int lastId;
+
+    ProbeStrikes(Scenario scenario, Cluster cluster, Recorder recorder, LoadTime load) {
+        this.cluster = cluster;
+        this.recorder = recorder;
+        this.kind = scenario.spec().cluster();
+        this.load = load;
+        this.lastId = scenario.strikes().stream().mapToInt(Strike::id).max().orElse(0) + ID_GAP;
+    }
+
+    /// A strike that has begun. It stays in force until it is lifted, or the load is over.
+    ///
+    /// @param inForce completes when the fault is in force, or could not be injected
+    /// @param liftRequested completing it lifts the fault
+    /// @param lifted completes when the fault has been lifted
+    record Running(
+            CompletableFuture<Void> inForce,
+            CompletableFuture<Void> liftRequested,
+            CompletableFuture<Void> lifted) {
+        CompletableFuture<Void> lift() {
+            liftRequested.complete(null);
+            return lifted;
+        }
+    }
+
+    Running begin(Fault fault, Course course) {
+        Strike strike = new Strike(++lastId, 0, MAX_NANOS, fault, 0, course, null);
+        CompletableFuture<Void> over = load.over().copy();
+        Strikes strikes =
+                new Strikes(cluster, recorder, List.of(strike), kind, over, StrikeProber.NONE);
+        CompletableFuture<Void> lifted = strikes.runNow(strike);
+        return new Running(strikes.firstInForce.runAfterEither(lifted, () -> {}), over, lifted);
+    }
+}
