@@ -46,6 +46,9 @@ import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
 import dev.ordeal.nemesis.system.WallClocks;
+import dev.ordeal.nemesis.transfer.FileServer;
+import dev.ordeal.nemesis.transfer.JavaRuntime;
+import dev.ordeal.nemesis.transfer.MountedDirectory;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
 import java.io.File;
@@ -123,6 +126,8 @@ final class DockerHost extends PublishedHost<String> {
     /// One for each version of the system.
     private final Map<TestedSystem, NodeImage> images = new ConcurrentHashMap<>();
 
+    private final Map<TestedSystem, ContainerPrograms> programs = new ConcurrentHashMap<>();
+
     /// The nodes that get a new container at their next start.
     private final Set<NodeId> outdated = ConcurrentHashMap.newKeySet();
 
@@ -154,10 +159,7 @@ final class DockerHost extends PublishedHost<String> {
     @Override
     public void prepareImages() {
         // Before the engine is asked for anything, which may take a minute.
-        if (!(spec.system() instanceof ContainerImage)) {
-            throw new ClusterException(
-                    spec.system().name() + " has no container image: use --cluster process");
-        }
+        spec.systems().forEach(this::chooseImage);
         DockerClient docker =
                 GuardedClient.of(lengthy("connect", () -> launcher.connect(spec.notes())), calls);
         engine = docker;
@@ -165,6 +167,30 @@ final class DockerHost extends PublishedHost<String> {
             spec.systems().forEach(version -> images.put(version, buildOrPull(version, docker)));
         } catch (DockerException e) {
             throw failEngine("provide the nodes' image", e);
+        }
+    }
+
+    /// Returns the image of a system. A Java program without one gets an image that has only Java.
+    private ContainerImage chooseImage(TestedSystem version) {
+        if (version instanceof ContainerImage own && own.hasImage()) {
+            return own;
+        }
+        if (startsJava(version)) {
+            return new ContainerPrograms.JavaImage();
+        }
+        if (version instanceof ContainerImage own) {
+            return own; // Its exception says what to add.
+        }
+        throw new ClusterException(
+                version.name() + " has no container image: use --cluster process");
+    }
+
+    private boolean startsJava(TestedSystem version) {
+        NodeId first = version.services(spec.nodes()).nodes().getFirst();
+        try {
+            return JavaRuntime.isNeededBy(version.launch(outside(first)));
+        } catch (ClusterException hasNoProgram) {
+            return false;
         }
     }
 
@@ -256,7 +282,7 @@ final class DockerHost extends PublishedHost<String> {
         try {
             return lengthy(
                     "build the image",
-                    () -> NodeImage.of((ContainerImage) version, docker, spec.notes()));
+                    () -> NodeImage.of(chooseImage(version), docker, spec.notes()));
         } catch (ClusterException.EnvironmentFailed e) {
             throw e;
         } catch (ClusterException e) {
@@ -266,6 +292,23 @@ final class DockerHost extends PublishedHost<String> {
 
     private NodeImage imageOf(TestedSystem version) {
         return Objects.requireNonNull(images.get(version));
+    }
+
+    private ContainerPrograms programsOf(TestedSystem version) {
+        Supplier<Shell> trialShell =
+                () ->
+                        new DockerShell(
+                                site().docker,
+                                startWaitingContainer("java", version, List.of()),
+                                null);
+        return programs.computeIfAbsent(
+                version,
+                first -> new ContainerPrograms(userDirectories(), spec.directory(), trialShell));
+    }
+
+    @Override
+    protected Launch adapt(NodeId node, Launch launch) {
+        return programsOf(spec.systemOf(node)).adapt(launch);
     }
 
     @Override
@@ -444,6 +487,7 @@ final class DockerHost extends PublishedHost<String> {
                     // Before the start, because a node that cannot find its address ends.
                     connectToPeers(here, node, container);
                     copyHelper(here, container);
+                    programsOf(spec.systemOf(node)).copyInto(here.docker, container);
                     started.put(node, container);
                 });
         return started(node);
@@ -486,7 +530,7 @@ final class DockerHost extends PublishedHost<String> {
                 .withHostConfig(host)
                 .withExposedPorts(ports.stream().map(PortBinding::getExposedPort).toList())
                 .withEnv(variables)
-                .withWorkingDir(userDirectory().isPresent() ? INSIDE.toString() : "")
+                .withWorkingDir(userDirectories().isEmpty() ? "" : INSIDE.toString())
                 .withEntrypoint(HelperProgram.IN_CONTAINER, "init")
                 .withCmd(initArguments(launch, spec.systemOf(node).gracefulStop(node)));
     }
@@ -509,17 +553,18 @@ final class DockerHost extends PublishedHost<String> {
                 .replaceAll("[^\\w.-]", "_");
     }
 
-    private Optional<Path> userDirectory() {
-        return ((ContainerImage) spec.system()).userDirectory();
+    private List<Path> userDirectories() {
+        return spec.systems().stream()
+                .filter(ContainerImage.class::isInstance)
+                .flatMap(version -> ((ContainerImage) version).userDirectory().stream())
+                .distinct()
+                .toList();
     }
 
     /// What each container has beside its own mounts: the user's directory, and the names of all nodes.
     private HostConfig hostConfig(List<Bind> own) {
         List<Bind> binds = new ArrayList<>(own);
-        spec.systems().stream()
-                .flatMap(version -> ((ContainerImage) version).userDirectory().stream())
-                .distinct()
-                .forEach(directory -> binds.add(site().mounts.ofUser(directory)));
+        userDirectories().forEach(directory -> binds.add(site().mounts.ofUser(directory)));
         List<String> hosts = new ArrayList<>();
         addresses.forEach((node, ip) -> {
             hosts.add(node + ":" + ip);
@@ -533,7 +578,8 @@ final class DockerHost extends PublishedHost<String> {
 
     @Override
     public Shell shell(NodeId node) {
-        return new DockerShell(site().docker, started(node), pauseLock(node).readLock());
+        return programsOf(spec.systemOf(node))
+                .adapt(new DockerShell(site().docker, started(node), pauseLock(node).readLock()));
     }
 
     /// A further container with the node's image, directory and variables, which only waits.
@@ -547,10 +593,13 @@ final class DockerHost extends PublishedHost<String> {
                                 startWaitingContainer(
                                         node + "-commands",
                                         spec.systemOf(node),
-                                        new Bind(
-                                                mount(here, node).source(),
-                                                new Volume(INSIDE.toString()))));
-        Shell shell = new DockerShell(here.docker, container, null);
+                                        List.of(
+                                                new Bind(
+                                                        mount(here, node).source(),
+                                                        new Volume(INSIDE.toString())))));
+        Shell shell =
+                programsOf(spec.systemOf(node))
+                        .adapt(new DockerShell(here.docker, container, null));
         Map<String, String> ofNode = spec.systemOf(node).launch(inside(node)).environment();
         return (job, limit) -> {
             Map<String, String> variables = new TreeMap<>(ofNode);
@@ -560,7 +609,8 @@ final class DockerHost extends PublishedHost<String> {
     }
 
     /// Starts a container for commands on the network of peers, and returns its id.
-    private String startWaitingContainer(String name, TestedSystem version, Bind directory) {
+    private String startWaitingContainer(
+            String name, TestedSystem version, List<Bind> directories) {
         Site here = site();
         var create =
                 here.docker
@@ -568,12 +618,12 @@ final class DockerHost extends PublishedHost<String> {
                         .withName(containerName(name))
                         .withLabels(belongings.labels())
                         .withHostConfig(
-                                hostConfig(List.of(directory))
-                                        .withNetworkMode(here.networks.peers()))
+                                hostConfig(directories).withNetworkMode(here.networks.peers()))
                         .withEntrypoint(HelperProgram.IN_CONTAINER)
                         .withCmd("sleep");
         String container = unlessClosing(create::exec).getId();
         copyHelper(here, container);
+        programsOf(version).copyInto(here.docker, container);
         unlessClosing(here.docker.startContainerCmd(container)::exec);
         return container;
     }
@@ -590,9 +640,12 @@ final class DockerHost extends PublishedHost<String> {
         MountedDirectory files = here.mounts.ofRun(nodes);
         if (clientContainer == null) {
             Bind forAssertions = new Bind(files.source(), new Volume(nodes.toString()));
-            clientContainer = startWaitingContainer("clients", spec.system(), forAssertions);
+            clientContainer =
+                    startWaitingContainer("clients", spec.system(), List.of(forAssertions));
         }
-        Shell shell = new DockerShell(here.docker, clientContainer, null);
+        Shell shell =
+                programsOf(spec.system())
+                        .adapt(new DockerShell(here.docker, clientContainer, null));
         return new AssertingShell(
                 directory -> files.sharing(directory.getFileName().toString(), shell), nodes);
     }
@@ -775,8 +828,9 @@ final class DockerHost extends PublishedHost<String> {
         String source = mount(here, node).source();
         try (FileServer server =
                 here.mounts.areShared()
-                        ? FileServer.ofDirectory(here.docker, Path.of(source), belongings.labels())
-                        : FileServer.ofVolume(here.docker, source, belongings.labels())) {
+                        ? FileContainers.ofDirectory(
+                                here.docker, Path.of(source), belongings.labels())
+                        : FileContainers.ofVolume(here.docker, source, belongings.labels())) {
             return server.empty("data");
         }
     }

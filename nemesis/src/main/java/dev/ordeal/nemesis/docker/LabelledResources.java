@@ -9,6 +9,7 @@ import com.github.dockerjava.core.DockerClientImpl;
 import com.github.dockerjava.zerodep.ZerodepDockerHttpClient;
 import dev.ordeal.nemesis.cluster.Incidents;
 import dev.ordeal.nemesis.cluster.Watchdog;
+import dev.ordeal.nemesis.transfer.FileServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -93,7 +94,7 @@ record LabelledResources(String run, Path directory) {
     /// Gives the user the files that containers have made under other names. Call it when they have ended.
     void giveFilesBack(DockerClient docker) throws IOException {
         if (hasFilesOfOthers()) {
-            try (FileServer server = FileServer.ofDirectory(docker, directory, labels())) {
+            try (FileServer server = FileContainers.ofDirectory(docker, directory, labels())) {
                 server.giveBack();
             }
         }

@@ -5,6 +5,9 @@ import com.github.dockerjava.api.model.AccessMode;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Volume;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.transfer.DirectoryCopy;
+import dev.ordeal.nemesis.transfer.FileServer;
+import dev.ordeal.nemesis.transfer.MountedDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +48,7 @@ final class RunMounts implements AutoCloseable {
     /// Tests whether a container can delete a file of ours.
     private boolean canEngineChangeFiles() throws IOException {
         Path probe = Files.createTempFile(Files.createDirectories(nodes), ".probe-", "");
-        try (FileServer server = FileServer.ofDirectory(docker, nodes, labels)) {
+        try (FileServer server = FileContainers.ofDirectory(docker, nodes, labels)) {
             monotonicAheadNanos = server.monotonicAheadNanos();
             server.remove(probe.getFileName().toString());
         } catch (IOException e) {
@@ -86,11 +89,11 @@ final class RunMounts implements AutoCloseable {
         return new Bind(
                 source.source(),
                 new Volume(directory.toString()),
-                source instanceof VolumeCopy ? AccessMode.rw : AccessMode.ro);
+                source instanceof DirectoryCopy ? AccessMode.rw : AccessMode.ro);
     }
 
     private boolean canEngineSee(Path directory) {
-        try (FileServer server = FileServer.ofDirectory(docker, directory, labels);
+        try (FileServer server = FileContainers.ofDirectory(docker, directory, labels);
                 Stream<Path> files = Files.list(directory)) {
             for (Path file : files.limit(SAMPLED_FILES).toList()) {
                 if (!server.exists(file.getFileName().toString())) {
@@ -119,14 +122,14 @@ final class RunMounts implements AutoCloseable {
                 DockerHost.unlessClosing(
                         docker.createVolumeCmd().withName(volume).withLabels(labels)::exec);
         try {
-            FileServer server = FileServer.ofVolume(docker, volume, labels);
+            FileServer server = FileContainers.ofVolume(docker, volume, labels);
             servers.add(server);
             server.openToAllUsers();
             // All nodes share one clock, so they must get the same estimate.
             if (!areShared && servers.size() == 1) {
                 monotonicAheadNanos = server.monotonicAheadNanos();
             }
-            return new VolumeCopy(directory, volume, server);
+            return new DirectoryCopy(directory, volume, server, "the Docker engine");
         } catch (IOException e) {
             throw new ClusterException(
                     "the Docker engine cannot start Ordeal's helper: " + e.getMessage(), e);

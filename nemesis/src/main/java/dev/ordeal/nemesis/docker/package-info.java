@@ -5,7 +5,7 @@
 ///
 /// The helper (`nemesis.helper`, and `nemesis/src/main/c`) shifts the clocks of real nodes. `ContainerFaults` runs one beside each
 /// container, where it also impairs links, for `DockerHost` and `AttachedHost` alike. `RunMounts` decides whether containers mount the
-/// nodes' directories or get a `VolumeCopy`.
+/// nodes' directories or get a copy in a volume.
 @NullMarked
 package dev.ordeal.nemesis.docker;
 

@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /// The start of a node: its command, environment and files.
 ///
@@ -23,12 +24,14 @@ import java.util.TreeSet;
 /// @param files to write into the node's directory before the start, by their relative paths
 /// @param companions further processes of the node, such as a sentinel, which start after it and share its outcome
 /// @param after the nodes that must be ready before the first start of this one; later starts do not wait
+/// @param brought see [#bring]
 public record Launch(
         List<String> command,
         SortedMap<String, String> environment,
         SortedMap<String, String> files,
         List<Companion> companions,
-        SortedSet<NodeId> after) {
+        SortedSet<NodeId> after,
+        SortedSet<Path> brought) {
     /// A further process of a node, with the name of its log, without `.log`.
     public record Companion(String name, List<String> command) {
         public Companion {
@@ -45,17 +48,25 @@ public record Launch(
         files = Collections.unmodifiableSortedMap(new TreeMap<>(files));
         companions = List.copyOf(companions);
         after = Collections.unmodifiableSortedSet(new TreeSet<>(after));
+        brought = Collections.unmodifiableSortedSet(new TreeSet<>(brought));
     }
 
     public static Launch of(List<String> command) {
-        return new Launch(command, new TreeMap<>(), new TreeMap<>(), List.of(), new TreeSet<>());
+        return new Launch(
+                command,
+                new TreeMap<>(),
+                new TreeMap<>(),
+                List.of(),
+                new TreeSet<>(),
+                new TreeSet<>());
     }
 
     public static Launch of(String... command) {
         return of(List.of(command));
     }
 
-    /// A Java program with the class path of its class in this JVM.
+    /// A Java program with the class path of its class in this JVM. Containers and other hosts get a copy of that class path. They
+    /// use their own `java` if it is new enough, and otherwise get a copy of this JVM's runtime.
     public static Launch java(Class<?> main, String... arguments) {
         Set<String> classPath = new LinkedHashSet<>();
         if (main.getClassLoader() instanceof URLClassLoader jars) {
@@ -63,7 +74,10 @@ public record Launch(
                 classPath.add(Path.of(URI.create(jar.toString())).toString());
             }
         }
-        classPath.add(System.getProperty("java.class.path"));
+        // A node starts in its own directory, where a relative entry would be wrong.
+        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(entry -> Path.of(entry).toAbsolutePath().toString())
+                .forEach(classPath::add);
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), main.getName()));
@@ -72,22 +86,32 @@ public record Launch(
     }
 
     public Launch env(String name, String value) {
-        return new Launch(command, with(environment, name, value), files, companions, after);
+        return new Launch(
+                command, with(environment, name, value), files, companions, after, brought);
     }
 
     /// The same launch with another file in the node's directory; folders are created.
     public Launch file(String path, String text) {
-        return new Launch(command, environment, with(files, path, text), companions, after);
+        return new Launch(
+                command, environment, with(files, path, text), companions, after, brought);
+    }
+
+    /// The same launch, which needs a file or directory of this machine. Containers and other hosts get a copy, and its absolute
+    /// path is replaced by that of the copy in the command, the variables and the files.
+    public Launch bring(Path path) {
+        SortedSet<Path> more = new TreeSet<>(brought);
+        more.add(path.toAbsolutePath().normalize());
+        return new Launch(command, environment, files, companions, after, more);
     }
 
     public Launch companion(String name, List<String> other) {
         List<Companion> more = new ArrayList<>(companions);
         more.add(new Companion(name, other));
-        return new Launch(command, environment, files, more, after);
+        return new Launch(command, environment, files, more, after, brought);
     }
 
     public Launch after(Set<NodeId> nodes) {
-        return new Launch(command, environment, files, companions, new TreeSet<>(nodes));
+        return new Launch(command, environment, files, companions, new TreeSet<>(nodes), brought);
     }
 
     private static SortedMap<String, String> with(

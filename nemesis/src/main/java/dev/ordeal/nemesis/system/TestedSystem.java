@@ -83,7 +83,8 @@ public interface TestedSystem {
                 usual.environment(),
                 usual.files(),
                 usual.companions(),
-                usual.after());
+                usual.after(),
+                usual.brought());
     }
 
     /// Opens a client of the node, for a process of the history. If that fails, the client's operation certainly had no effect.

@@ -186,7 +186,8 @@ public final class ServiceImage {
                 .filter(parts -> parts.length == 2)
                 .forEach(parts -> environment.put(parts[0], parts[1]));
         environment.putAll(service.environment);
-        return new Launch(command, environment, new TreeMap<>(), List.of(), new TreeSet<>());
+        return new Launch(
+                command, environment, new TreeMap<>(), List.of(), new TreeSet<>(), new TreeSet<>());
     }
 
     public Container container() {

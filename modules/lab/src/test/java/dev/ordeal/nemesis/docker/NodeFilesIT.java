@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.github.dockerjava.api.DockerClient;
 import dev.ordeal.descriptions.fetch.Commands;
+import dev.ordeal.nemesis.transfer.DirectoryCopy;
+import dev.ordeal.nemesis.transfer.FileServer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,14 +63,14 @@ final class NodeFilesIT {
 
     private FileServer serveVolume() throws IOException {
         docker.createVolumeCmd().withName(volume).withLabels(resources.labels()).exec();
-        return FileServer.ofVolume(docker, volume, resources.labels());
+        return FileContainers.ofVolume(docker, volume, resources.labels());
     }
 
     @Test
     void aCopyFollowsLogsThatGrowOrAreRewrittenAndSmallDataFiles() throws IOException {
         Files.createDirectory(directory.resolve("data"));
         try (FileServer server = serveVolume()) {
-            VolumeCopy copy = new VolumeCopy(directory, volume, server);
+            DirectoryCopy copy = new DirectoryCopy(directory, volume, server, "the Docker engine");
             copy.upload(List.of("data"));
             for (String change : List.of("seq 100000 >", "seq 7 >>", "seq 2 200000 >", "seq 3 >")) {
                 String checksum =
@@ -91,7 +93,7 @@ final class NodeFilesIT {
         Path gate = Files.createFile(directory.resolve("gate"));
         Files.createDirectories(directory.resolve("results/runs"));
         try (FileServer server = serveVolume()) {
-            VolumeCopy copy = new VolumeCopy(directory, volume, server);
+            DirectoryCopy copy = new DirectoryCopy(directory, volume, server, "the Docker engine");
             copy.upload(List.of(""));
             Files.delete(gate);
             copy.follow();

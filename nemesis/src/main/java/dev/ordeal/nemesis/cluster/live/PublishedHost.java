@@ -123,12 +123,15 @@ public abstract class PublishedHost<T> implements NodeHost {
     /// How to start a node, whose files are written.
     protected final Launch launch(NodeId node) {
         Placement inside = inside(node);
-        Launch launch =
-                Assertions.asking(
-                        overrides.getOrDefault(node, spec.systemOf(node)::launch).apply(inside),
-                        inside);
+        Launch written = overrides.getOrDefault(node, spec.systemOf(node)::launch).apply(inside);
+        Launch launch = Assertions.asking(adapt(node, written), inside);
         writeFiles(node, launch);
         companions.put(node, launch.companions());
+        return launch;
+    }
+
+    /// Provides the files that a launch needs at the node's place, and returns the launch with the paths that they have there.
+    protected Launch adapt(NodeId node, Launch launch) {
         return launch;
     }
 

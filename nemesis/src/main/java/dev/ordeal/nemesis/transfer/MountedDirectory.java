@@ -1,16 +1,15 @@
-package dev.ordeal.nemesis.docker;
+package dev.ordeal.nemesis.transfer;
 
 import dev.ordeal.nemesis.system.Shell;
 import java.util.Collection;
 import java.util.List;
 
-/// A directory of this machine that containers mount. If the engine sees it, there is nothing to copy. Otherwise the
-/// containers get a [VolumeCopy].
-interface MountedDirectory {
+/// A directory of this machine that nodes use. If they see it, there is nothing to copy. Otherwise they get a [DirectoryCopy].
+public interface MountedDirectory {
     /// The source of the mount: a path, or the name of a volume.
     String source();
 
-    /// Lets containers see these files and directories as they are here now. A file that is missing here is removed.
+    /// Lets nodes see these files and directories as they are here now. A file that is missing here is removed.
     default void upload(Collection<String> paths) {}
 
     /// Brings the logs and other files that Ordeal reads during a run up to date here.

@@ -1,4 +1,4 @@
-package dev.ordeal.nemesis.docker;
+package dev.ordeal.nemesis.transfer;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.logs.GrowingFile;
@@ -18,8 +18,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 
-/// A volume that stands in for a directory which the engine cannot see. Files are copied between the two on request.
-final class VolumeCopy implements MountedDirectory {
+/// A volume, or a directory on another host, that stands in for a directory of this machine. Files are copied between the two on request.
+public final class DirectoryCopy implements MountedDirectory {
     /// Data files up to this size are followed too, because clients may need a token or a certificate from them.
     private static final int SMALL_BYTES = 4 << 10;
 
@@ -37,20 +37,24 @@ final class VolumeCopy implements MountedDirectory {
     private record Copied(FileServer.Listed listed, long length, ByteBuffer tail) {}
 
     private final Path directory;
-    private final String volume;
+    private final String source;
+    private final String place;
     private final FileServer server;
     private final Map<String, Copied> copies = new HashMap<>();
     private final ReentrantLock lock = new ReentrantLock();
 
-    VolumeCopy(Path directory, String volume, FileServer server) {
+    /// @param source the name of the volume, or the path on the host
+    /// @param place where the copy is, for messages
+    public DirectoryCopy(Path directory, String source, FileServer server, String place) {
+        this.place = place;
         this.directory = directory.toAbsolutePath().normalize();
-        this.volume = volume;
+        this.source = source;
         this.server = server;
     }
 
     @Override
     public String source() {
-        return volume;
+        return source;
     }
 
     @Override
@@ -68,7 +72,7 @@ final class VolumeCopy implements MountedDirectory {
                         }
                     }
                     if (!present.isEmpty()) {
-                        server.unpack(TarFiles.pack(directory, present));
+                        server.archives().unpack(TarFiles.pack(directory, present));
                     }
                 });
     }
@@ -140,7 +144,7 @@ final class VolumeCopy implements MountedDirectory {
                             Files.deleteIfExists(directory.resolve(followed));
                         }
                     }
-                    TarFiles.unpack(server.pack(path), directory.resolve(path));
+                    TarFiles.unpack(server.archives().pack(path), directory.resolve(path));
                 });
     }
 
@@ -156,8 +160,8 @@ final class VolumeCopy implements MountedDirectory {
             copying.run();
         } catch (IOException e) {
             throw new ClusterException(
-                    "%s cannot be copied %s the Docker engine: %s"
-                            .formatted(directory, direction, e.getMessage()),
+                    "%s cannot be copied %s %s: %s"
+                            .formatted(directory, direction, place, e.getMessage()),
                     e);
         } finally {
             lock.unlock();

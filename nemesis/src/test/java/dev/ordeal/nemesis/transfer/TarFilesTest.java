@@ -1,4 +1,4 @@
-package dev.ordeal.nemesis.docker;
+package dev.ordeal.nemesis.transfer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
