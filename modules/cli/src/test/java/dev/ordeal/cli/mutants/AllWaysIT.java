@@ -2,6 +2,7 @@ package dev.ordeal.cli.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.workloads.mutants.Mutant;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,5 +55,19 @@ final class AllWaysIT {
     @EnumSource(names = {"SEARCH", "OWN_FAULT", "OWN_OPERATIONS"})
     void theCorrectProgramIsValid(Way way) throws IOException {
         assertThat(new WaySample(way, directory).testCorrectStore(1)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OWN_FAULT", "OWN_OPERATIONS"})
+    void aRunOfTheCorrectProgramLeavesNoMistakeOfItsFaultsOut(Way way) throws IOException {
+        Way.Result result = way.test(Mutant.NONE, "register", "partition", 1, directory);
+
+        assertThat(result.exitCode()).as(result.output()).isZero();
+        assertThat(result.output())
+                .containsPattern(
+                        way == Way.OWN_FAULT
+                                ? "✓ a deposed leader .* opportunit"
+                                : "✓ the leader acknowledges .* opportunit")
+                .doesNotContain("; not tested");
     }
 }
