@@ -293,6 +293,23 @@ final class LaboratoryCommandLineTest {
     }
 
     @Test
+    void aRunWithoutASnapshotNamesTheOptionThatCausesOne() {
+        String run =
+                "run kv --cluster sim --faults kill:follower --time 1s --rate 20 --seed 1 --results "
+                        + folder;
+
+        assertThat(ordeal(run.split(" "))).isZero();
+        assertThat(out.toString())
+                .contains(
+                        "✓ a node that was away misses writes or deletes",
+                        "membership: 1 of 1 effective")
+                .contains("no log shows that a snapshot was sent: add --snapshot-entries 20");
+
+        assertThat(ordeal((run + " --snapshot-entries 20").split(" "))).isZero();
+        assertThat(out.toString()).contains("✓ a node installs a snapshot wrongly");
+    }
+
+    @Test
     void otherSystemsIgnoreTheLimitsOfOurServiceAndRefuseToStopSyncing() {
         assertThat(parsed("register", "--system=etcd", "--max-sessions=3").spec().system())
                 .isEqualTo("etcd");

@@ -1,6 +1,8 @@
 package dev.ordeal.nemesis.system;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -36,8 +38,8 @@ public final class Compaction {
                 .or(() ->
                         findName(List.copyOf(explorable.settings().keySet()))
                                 .map(setting ->
-                                        "that needs a first value of the setting %s below %s, or ordeal explore, which varies it"
-                                                .formatted(setting, writes / 2)))
+                                        "use a small %s: a run takes the first value of that setting, and ordeal explore all"
+                                                .formatted(setting)))
                 .or(() ->
                         findName(explorable.chores())
                                 .map(
@@ -49,7 +51,10 @@ public final class Compaction {
                                 : addSetting);
     }
 
+    /// Prefers a name with `snap`, because a store may also compact its old revisions, which sends no snapshot.
     private static Optional<String> findName(List<String> names) {
-        return names.stream().filter(NAMES.asPredicate()).findFirst();
+        return names.stream()
+                .filter(NAMES.asPredicate())
+                .min(Comparator.comparing(name -> !name.toLowerCase(Locale.ROOT).contains("snap")));
     }
 }
