@@ -445,6 +445,11 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-deploy-plugin</artifactId>
+          <version>3.1.4</version>
+        </plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
           <version>3.3.1</version>
         </plugin>
@@ -706,9 +711,8 @@
       </modules>
     </profile>
     <profile>
-      <!-- What a release needs besides: Javadoc, signatures, and a place where it waits until somebody publishes it. Key and token are
-           those of whoever releases: mvn -Prelease deploy. Without them: mvn -Prelease -Dgpg.skip install. -->
-      <id>release</id>
+      <!-- A jar with the Javadoc of each library. -->
+      <id>javadoc</id>
       <build>
         <plugins>
           <plugin>
@@ -720,6 +724,8 @@
               <release>25</release>
               <doclint>none</doclint>
               <quiet>true</quiet>
+              <!-- The fonts would add 4 MB to each jar. -->
+              <additionalOptions>--no-fonts</additionalOptions>
               <!-- Without modules: they are automatic, so that javadoc would not find all of the JDK's. -->
               <legacyMode>true</legacyMode>
               <sourceFileExcludes>
@@ -736,6 +742,15 @@
               </execution>
             </executions>
           </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- What Maven Central needs besides: signatures, and a place where a release waits until somebody publishes it. Key and token
+           are those of whoever releases: mvn -Pjavadoc,release deploy. -->
+      <id>release</id>
+      <build>
+        <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-gpg-plugin</artifactId>

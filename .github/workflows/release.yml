@@ -35,8 +35,10 @@ jobs:
           sudo install -d -o "$USER" /opt/mkdocs
           python3 -m venv /opt/mkdocs
           /opt/mkdocs/bin/pip install 'mkdocs-material==9.7.*'
-          dist/build --image "ghcr.io/${GITHUB_REPOSITORY,,}"
-          echo "archive=$(ls dist/target/*.tar.gz)" >> "$GITHUB_OUTPUT"
+          options=(--image "ghcr.io/${GITHUB_REPOSITORY,,}")
+          if [ "$(uname -m)" = x86_64 ]; then options+=(--libraries); fi
+          dist/build "${options[@]}"
+          echo "archive=$(ls dist/target/*-linux-*.tar.gz)" >> "$GITHUB_OUTPUT"
       - uses: ./
         with:
           mode: install

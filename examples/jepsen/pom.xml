@@ -8,6 +8,12 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <ordeal.version>0.6.0</ordeal.version>
   </properties>
+  <repositories>
+    <repository>
+      <id>ordeal</id>
+      <url>file://${user.home}/ordeal-libraries</url>
+    </repository>
+  </repositories>
   <dependencies>
     <dependency>
       <groupId>dev.ordeal</groupId>
