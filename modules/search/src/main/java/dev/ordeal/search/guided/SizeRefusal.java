@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Finds the evidence for `Excuse.SIZE_REFUSED` in a try. A system that refuses every long value makes no progress, so that check may be
 /// violated. Wrong data and a crash are findings at any size.
@@ -33,7 +34,9 @@ final class SizeRefusal {
         if (showsBug || done.result() == ExitCode.VALID || done.wasCancelled()) {
             return Optional.empty();
         }
-        return findError(outcome.history()).or(() -> findFailureOfClient(outcome));
+        return findError(outcome.history())
+                .or(() -> findFailureOfClient(outcome))
+                .or(() -> findErrorBeforeLoad(outcome));
     }
 
     private static Optional<String> findError(History history) {
@@ -52,6 +55,17 @@ final class SizeRefusal {
 
     private static String errorOf(History history, int operation) {
         return Objects.requireNonNullElse(history.error(operation), "an error without a text");
+    }
+
+    /// Finds a refusal of the requests that wait for the cluster to serve. These are not in the history, but the reason for the end of
+    /// the run lists each node's last error after its first colon.
+    private static Optional<String> findErrorBeforeLoad(Outcome outcome) {
+        return Stream.ofNullable(outcome.cut())
+                .filter(cut -> cut.cause() == Outcome.Cause.UNANSWERED)
+                .map(cut -> cut.reason().substring(cut.reason().indexOf(':') + 1).strip())
+                .flatMap(errors -> Stream.of(errors.split("; ", -1)))
+                .filter(error -> error.contains(": ") && !NO_REFUSAL.matcher(error).find())
+                .findFirst();
     }
 
     private static Optional<String> findFailureOfClient(Outcome outcome) {

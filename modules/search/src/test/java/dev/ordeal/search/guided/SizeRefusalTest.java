@@ -17,7 +17,10 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.sim.Simulation;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class SizeRefusalTest {
     private static final RunSpec SPEC = Specs.ofRegisters("etcd", 1);
@@ -77,6 +80,19 @@ final class SizeRefusalTest {
         history.nemesis(new NodeFailed(2, "n1", "exit code 2", "panic: too long", List.of(), null));
 
         assertThat(findRefusal()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"value too long, n1: value too long", "timed out,"})
+    void aRefusalBeforeTheLoadCountsToo(String error, @Nullable String refusal) {
+        Outcome.Cut cut =
+                new Outcome.Cut(
+                        Outcome.Cause.UNANSWERED,
+                        "the cluster started but did not answer within 60 s (--start-timeout): n1: "
+                                + error);
+
+        assertThat(SizeRefusal.findIn(new Try(PLAN, Outcome.empty(cut))))
+                .isEqualTo(Optional.ofNullable(refusal));
     }
 
     @Test
