@@ -4,6 +4,7 @@ import dev.ordeal.checker.nodes.FailedAssertions;
 import dev.ordeal.checker.nodes.Invariants;
 import dev.ordeal.checker.nodes.NodeChecks;
 import dev.ordeal.checker.nodes.NodeFailures;
+import dev.ordeal.checker.nodes.RemovedNodes;
 import dev.ordeal.checker.nodes.TestCommands;
 import dev.ordeal.checker.progress.OperationProgress;
 import dev.ordeal.checker.progress.Progress;
@@ -30,7 +31,7 @@ public enum CheckRole {
 
     /// The checks of the role [#INTERNAL], the one that notices a mistake earliest first.
     public static final List<String> INTERNAL_CHECKS =
-            List.of(Invariants.NAME, NodeChecks.ELECTION, NodeChecks.COMMIT);
+            List.of(Invariants.NAME, NodeChecks.ELECTION, NodeChecks.COMMIT, RemovedNodes.NAME);
 
     /// The role of a check of a run that has these checks of the user.
     public static CheckRole of(String check, Collection<String> userChecks) {
@@ -51,7 +52,8 @@ public enum CheckRole {
     /// Whether none of these checks looks at what an application answered.
     public static boolean areOnlyOfProgress(List<String> checks) {
         return checks.contains(OperationProgress.NAME)
-                && List.of(OperationProgress.NAME, NodeFailures.NAME).containsAll(checks);
+                && List.of(OperationProgress.NAME, NodeFailures.NAME, RemovedNodes.NAME)
+                        .containsAll(checks);
     }
 
     /// Whether each piece of its evidence may be a bug of its own.

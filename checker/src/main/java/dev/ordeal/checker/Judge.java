@@ -18,6 +18,7 @@ import dev.ordeal.checker.model.Models;
 import dev.ordeal.checker.nodes.FailedAssertions;
 import dev.ordeal.checker.nodes.Invariants;
 import dev.ordeal.checker.nodes.NodeFailures;
+import dev.ordeal.checker.nodes.RemovedNodes;
 import dev.ordeal.checker.nodes.RepeatedAnswers;
 import dev.ordeal.checker.progress.OperationProgress;
 import dev.ordeal.checker.progress.Progress;
@@ -35,7 +36,12 @@ import java.util.Set;
 public final class Judge {
     /// The checks that a run gets without its workload or its description asking for them.
     private static final Set<String> UNREQUESTED =
-            Set.of(RepeatedAnswers.NAME, Versions.REVISIONS, Invariants.NAME, NodeFailures.NAME);
+            Set.of(
+                    RepeatedAnswers.NAME,
+                    Versions.REVISIONS,
+                    Invariants.NAME,
+                    NodeFailures.NAME,
+                    RemovedNodes.NAME);
 
     private final String engine;
 

@@ -75,8 +75,9 @@ public final class FailureOutput {
             Pattern.compile(
                     "(?i)corrupt|damag|checksum|\\bcrc|truncat|\\btorn\\b|malformed|\\bEOF\\b|magic");
 
+    /// The words with which a node says that it is not among the members. The last are those of etcd.
     private static final Pattern REMOVAL =
-            Pattern.compile("(?i)\\bremoved\\b|(not|no longer) a member");
+            Pattern.compile("(?i)\\bremoved\\b|(not|no longer) a member|failed to find local ID");
 
     private static final Pattern COMPLAINT =
             Pattern.compile(

@@ -32,6 +32,7 @@ import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.nodes.Invariants;
 import dev.ordeal.checker.nodes.NodeChecks;
 import dev.ordeal.checker.nodes.NodeFailures;
+import dev.ordeal.checker.nodes.RemovedNodes;
 import dev.ordeal.checker.nodes.RepeatedAnswers;
 import dev.ordeal.checker.nodes.TestCommands;
 import dev.ordeal.checker.progress.OperationProgress;
@@ -78,6 +79,7 @@ public final class Checks {
                     one(name, (run, budget) -> RepeatedAnswers.check(run.history()));
             case NodeFailures.NAME -> one(name, (run, budget) -> NodeFailures.check(run.history()));
             case Invariants.NAME -> one(name, (run, budget) -> Invariants.check(run.history()));
+            case RemovedNodes.NAME -> one(name, (run, budget) -> RemovedNodes.check(run.history()));
             default ->
                     LinearizableCheck.named(name, engine, this::committed)
                             .map(this::once)

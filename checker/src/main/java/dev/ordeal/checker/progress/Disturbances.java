@@ -1,5 +1,6 @@
 package dev.ordeal.checker.progress;
 
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Incident;
 import dev.ordeal.checker.history.NemesisEvent;
@@ -49,16 +50,15 @@ final class Disturbances {
                     "chore",
                     MEMBERSHIP);
 
-    private static final Set<String> REMOVALS = Set.of("remove-one", "remove-leader");
+    /// The variants of `membership` that only change who votes, which [Voters] follows. The others may keep the leader from serving.
+    private static final Set<String> SINGLE_CHANGES =
+            Set.of("remove-one", "remove-leader", "demote");
 
     private final History history;
     private final List<Disturbance> all = new ArrayList<>();
 
     /// The events of each strike, by its id.
     private final Map<Integer, List<NemesisEvent>> events = new HashMap<>();
-
-    /// When the changes of the members were over.
-    final NavigableSet<Long> membersRestoredNanos = new TreeSet<>();
 
     /// When the first fault began that is not transient, such as a user's own, which may promote a node.
     long firstLastingFaultNanos = Long.MAX_VALUE;
@@ -87,6 +87,12 @@ final class Disturbances {
             all.add(Disturbance.unclear(strike.beganNanos(), Long.MAX_VALUE));
             return;
         }
+        if (fault.kind().equals(MEMBERSHIP)) {
+            if (!SINGLE_CHANGES.contains(fault.variant())) {
+                all.add(Disturbance.unclear(strike.beganNanos(), strike.endedNanos()));
+            }
+            return;
+        }
         long overNanos = findOverNanos(strike);
         all.add(Disturbance.unclear(strike.beganNanos(), strike.inForceNanos()));
         all.add(
@@ -100,9 +106,6 @@ final class Disturbances {
         List<String> lost = listLostNodes(strike);
         if (!lost.isEmpty()) {
             all.add(Disturbance.ofNodes(Kind.DOWN, strike.endedNanos(), Long.MAX_VALUE, lost));
-        }
-        if (fault.kind().equals(MEMBERSHIP)) {
-            membersRestoredNanos.add(overNanos);
         }
     }
 
@@ -118,8 +121,6 @@ final class Disturbances {
             case "partition" -> Kind.CUT;
             case "kill", "power", "stop" -> Kind.DOWN;
             case "pause" -> Kind.PAUSED;
-            case MEMBERSHIP ->
-                    REMOVALS.contains(strike.fault().variant()) ? Kind.REMOVED : Kind.UNCLEAR;
             default -> Kind.UNCLEAR;
         };
     }
@@ -131,18 +132,11 @@ final class Disturbances {
             return strike.endedNanos();
         }
         LiftProbed last = probes.getLast();
-        if (last.over()) {
-            StrikeImpact.ClockError clock = strike.impact().clock();
-            return last.timeNanos() + (clock == null ? 0 : Math.abs(clock.offsetNanos()));
+        if (!last.over()) {
+            return Long.MAX_VALUE;
         }
-        // Of changes that overlap, only the last one finds all members again.
-        return history.nemesis(LiftProbed.class)
-                .filter(probe -> strike.fault().kind().equals(MEMBERSHIP))
-                .filter(probe -> probe.fault().kind().equals(MEMBERSHIP) && probe.over())
-                .mapToLong(LiftProbed::timeNanos)
-                .filter(nanos -> nanos > last.timeNanos())
-                .findFirst()
-                .orElse(Long.MAX_VALUE);
+        StrikeImpact.ClockError clock = strike.impact().clock();
+        return last.timeNanos() + (clock == null ? 0 : Math.abs(clock.offsetNanos()));
     }
 
     /// Lists the nodes that did not return when the strike was lifted.
@@ -170,7 +164,13 @@ final class Disturbances {
                         .mapToLong(history::invokedNanos)
                         .findFirst()
                         .orElse(Long.MAX_VALUE);
-        all.add(Disturbance.unclear(failure.timeNanos(), backNanos));
+        // A node that exits because it was removed is no voter, so it does not matter when it
+        // starts.
+        all.add(
+                failure.excuse() == Excuse.MEMBER_REMOVED
+                        ? Disturbance.ofNodes(
+                                Kind.DOWN, failure.timeNanos(), backNanos, List.of(failure.node()))
+                        : Disturbance.unclear(failure.timeNanos(), backNanos));
     }
 
     /// The times at which a disturbance began or ended.

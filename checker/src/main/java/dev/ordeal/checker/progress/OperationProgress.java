@@ -30,7 +30,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// [Progress] for operations whose meaning only the user knows: after healing each kind is answered again, and so is each operation of the
-/// end, and each key that was [probed][KeyProbe].
+/// end, and each key that was [probed][KeyProbe]. A replicated service also [serves during faults][ServiceDuringFaults] if it promises that.
 ///
 /// Only a kind that had worked before can be a violation. One that never did is more likely described wrongly.
 public final class OperationProgress {
@@ -87,20 +87,25 @@ public final class OperationProgress {
                 Compared.of(tries.values().stream().mapToInt(List::size).sum(), Unit.OPERATION);
         Followers followers = new Followers(run, healedNanos);
         open.addAll(followers.open);
-        return followers.review(
-                Finding.of(
-                        NAME,
-                        Stream.concat(
-                                        withVanishedConnection().stream(),
-                                        followers.violated.stream())
-                                .toList(),
-                        open.stream().limit(SHOWN).toList(),
-                        "each kind of operation was answered after healing, in "
-                                + compared.words(Unit.OPERATION)
-                                + followers.agreement(),
-                        compared,
-                        List.of(),
-                        Map.of()));
+        // Its evidence comes last, so that a service that never recovers keeps the id of that bug.
+        ServiceDuringFaults service = new ServiceDuringFaults(run);
+        return service.review(
+                followers.review(
+                        Finding.of(
+                                NAME,
+                                Stream.of(
+                                                withVanishedConnection(),
+                                                followers.violated,
+                                                service.violated)
+                                        .flatMap(List::stream)
+                                        .toList(),
+                                open.stream().limit(SHOWN).toList(),
+                                "each kind of operation was answered after healing, in "
+                                        + compared.words(Unit.OPERATION)
+                                        + followers.agreement(),
+                                compared,
+                                List.of(),
+                                Map.of())));
     }
 
     /// Returns a note if the run has this check, and an operation needed long to recover. That breaks no promise.

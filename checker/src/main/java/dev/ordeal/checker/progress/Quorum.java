@@ -1,5 +1,6 @@
 package dev.ordeal.checker.progress;
 
+import dev.ordeal.checker.events.MemberRequest.Role;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.progress.Disturbance.Kind;
 import dev.ordeal.checker.reach.ServicePromise;
@@ -12,25 +13,20 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Nodes that are healthy and connected to each other, and enough to serve.
+/// Voters that are healthy and connected to each other, and enough to serve.
 ///
-/// @param reachable the members, and the nodes that are only partly cut off from them. Any of these may be the leader
+/// @param reachable the members, and the other nodes that may be the leader and are not cut off from them
 /// @param others the state of each other node, such as `paused`
 record Quorum(List<String> members, List<String> reachable, SortedMap<String, String> others) {
     private static final Map<Kind, String> STATES =
-            Map.of(Kind.REMOVED, "removed", Kind.PAUSED, "paused", Kind.DOWN, "down");
+            Map.of(Kind.PAUSED, "paused", Kind.DOWN, "down");
 
     /// Finds the quorum that must serve under these disturbances; empty if the promise does not cover them.
-    static Optional<Quorum> find(ServicePromise promise, List<Disturbance> inForce) {
+    static Optional<Quorum> find(ServicePromise promise, Voters voters, List<Disturbance> inForce) {
         SortedMap<String, String> others = new TreeMap<>();
         Set<Direction> cut = new HashSet<>();
         for (Disturbance disturbance : inForce) {
-            // Beside another fault, it would matter which nodes know of a removal.
-            boolean isCovered =
-                    disturbance.kind() == Kind.REMOVED
-                            ? promise.coversRemovedNodes() && inForce.size() == 1
-                            : disturbance.kind() != Kind.UNCLEAR;
-            if (!isCovered) {
+            if (disturbance.kind() == Kind.UNCLEAR) {
                 return Optional.empty();
             }
             disturbance
@@ -41,20 +37,60 @@ record Quorum(List<String> members, List<String> reachable, SortedMap<String, St
         }
         List<String> running =
                 promise.nodes().stream().filter(node -> !others.containsKey(node)).toList();
-        List<String> members = findLargestClique(List.of(), running, cut);
+        List<String> members =
+                findLargestClique(
+                        List.of(),
+                        running.stream()
+                                .filter(node -> voters.isCertainly(node, Role.VOTER))
+                                .toList(),
+                        cut);
         List<String> reachable = new ArrayList<>(members);
-        for (String node : running) {
-            if (members.stream().allMatch(member -> countCutDirections(node, member, cut) == 2)) {
+        List<String> connected = new ArrayList<>(members);
+        for (String node : running.stream().filter(it -> !members.contains(it)).toList()) {
+            int cutDirections =
+                    members.stream()
+                            .mapToInt(member -> countCutDirections(node, member, cut))
+                            .sum();
+            if (cutDirections == 2 * members.size()) {
                 others.put(node, "cut off");
-            } else if (!members.contains(node)) {
-                others.put(node, "partly cut off");
+                continue;
+            }
+            if ((cutDirections > 0 && !promise.coversPartialPartitions())
+                    || (voters.mayDisrupt(node) && !promise.coversRemovedNodes())) {
+                return Optional.empty();
+            }
+            others.put(node, cutDirections > 0 ? "partly cut off" : "running");
+            if (cutDirections == 0) {
+                connected.add(node);
+            }
+            if (mayVote(node, voters)) {
                 reachable.add(node);
             }
         }
+        others.replaceAll((node, state) -> describeRole(node, voters) + state);
+        // A node whose role is in doubt is not counted on, but against the members if it is away.
+        int absentVoters =
+                voters.list(node -> mayVote(node, voters) && !connected.contains(node)).size();
+        boolean needsMoreThanMajority = promise.quorum() > promise.nodes().size() / 2 + 1;
         boolean isPromised =
-                members.size() >= promise.quorum()
-                        && (reachable.equals(members) || promise.coversPartialPartitions());
+                members.size() > absentVoters
+                        && (!needsMoreThanMajority || members.size() >= promise.quorum());
         return isPromised ? Optional.of(new Quorum(members, reachable, others)) : Optional.empty();
+    }
+
+    private static boolean mayVote(String node, Voters voters) {
+        return voters.isInDoubt(node) || voters.isCertainly(node, Role.VOTER);
+    }
+
+    /// Returns the words that come before the state of a node, such as `removed and `; none for a voter.
+    private static String describeRole(String node, Voters voters) {
+        if (voters.isInDoubt(node)) {
+            return "joining or leaving, and ";
+        }
+        if (voters.isCertainly(node, Role.VOTER)) {
+            return "";
+        }
+        return voters.isCertainly(node, Role.LEARNER) ? "a learner and " : "removed and ";
     }
 
     /// Extends a set of nodes that all reach each other by as many of the candidates as possible.

@@ -26,15 +26,16 @@ import java.util.stream.IntStream;
 /// The part of progress that concerns the load: a healthy and connected [Quorum] serves the clients that ask it, also while the other
 /// nodes are away.
 ///
-/// It divides the load into *stretches* in which no [Disturbance] begins or ends, and looks for a [Stall] in each long one.
+/// It divides the load into *stretches* in which no [Disturbance] begins or ends and the [Voters] stay the same, and looks for a [Stall] in each long one.
 final class ServiceDuringFaults {
     /// These may rightly wait for another client, for any length of time.
     private static final Set<String> BLOCKING = Set.of("acquire", "dequeue", "watch");
 
-    /// All nodes are taken to know of a change of the members after this time without a fault, if it has an acknowledged write.
+    /// The healthy nodes are taken to know of a change of the members after a stretch of this length with an acknowledged write.
     private static final long MEMBERS_KNOWN_NANOS = 1_000_000_000L;
 
     private static final int MAX_EVIDENCE = 3;
+    private static final int SERVER_ERROR = 500;
 
     private record Stretch(long fromNanos, long toNanos) {
         long lengthNanos() {
@@ -79,21 +80,28 @@ final class ServiceDuringFaults {
                 && !Failovers.wereSeenBefore(disturbances.firstLastingFaultNanos, history)) {
             return;
         }
-        List<Stretch> stretches = divideLoad(disturbances);
-        for (Stretch stretch : stretches) {
-            if (stretch.lengthNanos() > limitNanos
-                    && areMembersKnown(stretch, stretches, disturbances)) {
-                Quorum.find(promise, disturbances.listInForceAt(stretch.fromNanos()))
+        Voters voters = new Voters(promise.nodes(), history);
+        for (Stretch stretch : divideLoad(disturbances, voters)) {
+            voters.advanceTo(stretch.fromNanos());
+            List<Disturbance> inForce = disturbances.listInForceAt(stretch.fromNanos());
+            if (voters.isAnyInDoubt()
+                    && stretch.lengthNanos() >= MEMBERS_KNOWN_NANOS
+                    && hasAcknowledgedWrite(stretch)) {
+                voters.noteCalm(nodes -> inForce.stream().noneMatch(fault -> fault.affects(nodes)));
+            }
+            if (stretch.lengthNanos() > limitNanos) {
+                Quorum.find(promise, voters, inForce)
                         .flatMap(quorum -> findStall(stretch, quorum, goal))
                         .ifPresent(stall -> judge(stall, promise));
             }
         }
     }
 
-    private List<Stretch> divideLoad(Disturbances disturbances) {
+    private List<Stretch> divideLoad(Disturbances disturbances, Voters voters) {
         long endNanos = Math.min(history.enteredNanos(RunPhase.HEAL), history.endNanos());
         long fromNanos = Math.min(history.enteredNanos(RunPhase.LOAD), endNanos);
         NavigableSet<Long> changes = disturbances.listChanges();
+        changes.addAll(voters.listChanges());
         changes.add(endNanos);
         List<Stretch> stretches = new ArrayList<>();
         for (long toNanos : changes.subSet(fromNanos, false, endNanos, true)) {
@@ -101,21 +109,6 @@ final class ServiceDuringFaults {
             fromNanos = toNanos;
         }
         return stretches;
-    }
-
-    /// Whether the latest change of the members before a stretch had the time to reach all nodes. A node that has an old list of
-    /// members may rightly need a node that is away.
-    private boolean areMembersKnown(
-            Stretch stretch, List<Stretch> stretches, Disturbances disturbances) {
-        Long restoredNanos = disturbances.membersRestoredNanos.floor(stretch.fromNanos());
-        return restoredNanos == null
-                || stretches.stream()
-                        .filter(calm ->
-                                calm.fromNanos() >= restoredNanos
-                                        && calm.toNanos() <= stretch.toNanos())
-                        .filter(calm -> calm.lengthNanos() >= MEMBERS_KNOWN_NANOS)
-                        .filter(calm -> disturbances.listInForceAt(calm.fromNanos()).isEmpty())
-                        .anyMatch(calm -> calm.equals(stretch) || hasAcknowledgedWrite(calm));
     }
 
     private boolean hasAcknowledgedWrite(Stretch stretch) {
@@ -136,7 +129,7 @@ final class ServiceDuringFaults {
 
     /// Finds the longest stall of a stretch, if one exceeds the limit.
     private Optional<Stall> findStall(Stretch stretch, Quorum quorum, Goal goal) {
-        return listFailureStreaks(stretch, quorum).stream()
+        return listFailureStreaks(stretch, quorum, goal).stream()
                 .map(failures -> new Stall(run, quorum, failures))
                 .filter(Stall::hasAskedEveryNode)
                 .filter(stall -> isServedOtherwise(stall, goal))
@@ -146,13 +139,17 @@ final class ServiceDuringFaults {
     /// Lists the streaks of failures of one kind that exceed the limit. Any successful read ends those of reads, and any successful
     /// change those of changes, at whichever node, because a client may have moved on to another. A refused condition may have been
     /// decided locally, so it ends only the streak of its own kind.
-    private List<List<Integer>> listFailureStreaks(Stretch stretch, Quorum quorum) {
+    private List<List<Integer>> listFailureStreaks(Stretch stretch, Quorum quorum, Goal goal) {
         List<List<Integer>> streaks = new ArrayList<>();
         Map<OperationKind, List<Integer>> open = new LinkedHashMap<>();
         for (int i : selectOperations(stretch).toArray()) {
             OperationKind kind = new OperationKind(history.f(i), history.onlyReads(i));
             if (history.outcome(i) == Outcome.OK) {
-                open.keySet().removeIf(other -> other.onlyReads() == kind.onlyReads());
+                open.remove(kind);
+                open.entrySet()
+                        .removeIf(other ->
+                                other.getKey().onlyReads() == kind.onlyReads()
+                                        && !needsOwnSuccess(other.getValue(), goal));
             } else if (isRefusedCondition(i)) {
                 open.remove(kind);
             } else if (!BLOCKING.contains(kind.f())
@@ -166,6 +163,16 @@ final class ServiceDuringFaults {
             }
         }
         return streaks;
+    }
+
+    /// Whether only a success of its own kind ends a streak. One of the user's operations may work without a quorum, such as a login.
+    /// That says nothing about another one that times out or gets a server error.
+    private boolean needsOwnSuccess(List<Integer> streak, Goal goal) {
+        return goal.answers() != Goal.Answers.READS_AND_WRITES
+                && streak.stream()
+                        .anyMatch(i ->
+                                history.outcome(i) == Outcome.UNKNOWN
+                                        || history.responses(i).status() >= SERVER_ERROR);
     }
 
     private boolean exceedsLimit(List<Integer> streak) {

@@ -92,10 +92,16 @@ record Stall(RunRecord run, Quorum quorum, List<Integer> failures) {
         List<String> doings = new ArrayList<>();
         quorum.others().forEach((node, state) -> doings.add(node + " was " + state));
         quorum.reachable().forEach(node -> doings.add(describeNode(node)));
-        return "%s and %s were up and connected, but served no %s for %s, from %s on: %s%s"
+        String healthy =
+                members.size() == 1
+                        ? members.getFirst() + " was the only voter and up"
+                        : "%s and %s were up and connected"
+                                .formatted(
+                                        String.join(", ", members.subList(0, members.size() - 1)),
+                                        members.getLast());
+        return "%s, but served no %s for %s, from %s on: %s%s"
                 .formatted(
-                        String.join(", ", members.subList(0, members.size() - 1)),
-                        members.getLast(),
+                        healthy,
                         history.f(failures.getFirst()),
                         Descriptions.length(toNanos() - fromNanos()),
                         Descriptions.time(history, fromNanos()),

@@ -231,7 +231,16 @@ public final class Reach {
     public List<Gap> findMissedFaults() {
         Map<Obstacle, List<RequestedFault>> byObstacle = new LinkedHashMap<>();
         List<Gap> gaps = new ArrayList<>();
-        for (RequestedFault fault : goal.faults()) {
+        List<RequestedFault> others = new ArrayList<>(goal.faults());
+        // Other variants of `membership`, or an election by chance, must not hide that transfers
+        // fail.
+        LeaderTransfers.in(history)
+                .findGap()
+                .ifPresent(gap -> {
+                    gaps.add(gap);
+                    others.remove(LeaderTransfers.FAULT);
+                });
+        for (RequestedFault fault : others) {
             findObstacle(fault)
                     .ifPresentOrElse(
                             obstacle ->

@@ -136,6 +136,8 @@ final class ExcuseTest {
     void aRemovedMemberMayPanicOnlyAboutItsRemoval() {
         assertThat(findEvidence(Excuse.MEMBER_REMOVED, EXIT, "panic: this node was removed"))
                 .isPresent();
+        assertThat(findEvidence(Excuse.MEMBER_REMOVED, EXIT, "panic: failed to find local ID 5e"))
+                .isPresent();
         assertThat(findEvidence(Excuse.MEMBER_REMOVED, EXIT, "panic: no progress for 3")).isEmpty();
     }
 

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.events.MemberRequest;
+import dev.ordeal.checker.events.MemberRequest.Role;
+import dev.ordeal.checker.events.MembersSeen;
 import dev.ordeal.checker.events.Overload;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
@@ -36,6 +39,9 @@ final class ServiceDuringFaultsTest {
             new ServicePromise(NODES, 2, false, false, true, true);
     private List<String> asked = NODES;
     private boolean timesOut;
+
+    /// Whether the clients also send an operation that always succeeds.
+    private boolean logsIn;
 
     @Test
     void namesWhatEachNodeWasDoing() {
@@ -96,11 +102,85 @@ final class ServiceDuringFaultsTest {
 
     @Test
     void aRemovedNodeCountsOnlyIfItIsClaimed() {
-        strike("membership", "remove-one", 19, 120, List.of("n3"), List.of());
+        changeRole(10, Role.REMOVED, "n3");
         assertThat(judge()).isInstanceOf(Verdict.Valid.class);
 
         promise = new ServicePromise(NODES, 2, false, true, true, true);
-        assertThat(judge().sentence()).contains("n3 was removed");
+        assertThat(judge().sentence()).contains("n3 was removed and running");
+    }
+
+    @Test
+    void theRemainingVotersMustServeBesideALearnerOrARemovedNodeThatIsDown() {
+        changeRole(10, Role.LEARNER, "n3");
+        assertThat(judge().sentence())
+                .contains("n1 and n2 were up", "n3 was a learner and running");
+
+        events.clear();
+        changeRole(10, Role.REMOVED, "n3");
+        killFollower();
+        assertThat(judge().sentence()).contains("n1 and n2 were up", "n3 was removed and down");
+    }
+
+    @Test
+    void aMajorityOfAllNodesOwesNothingIfItIsNoneOfTheVoters() {
+        changeRole(10, Role.LEARNER, "n2");
+        killFollower();
+
+        assertThat(judge()).isInstanceOf(Verdict.Valid.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, true", "20, false"})
+    void aSoleVoterMustServeOnceItsChangeWasCommitted(int changedAt, boolean isViolated) {
+        changeRole(changedAt, Role.REMOVED, "n2", "n3");
+        strike("kill", "one", 19, 120, List.of("n2", "n3"), List.of());
+
+        assertThat(judge().sentence().contains("n1 was the only voter and up"))
+                .isEqualTo(isViolated);
+    }
+
+    @Test
+    void aNodeThatIsAskedToVoteAgainMayAlreadyBeNeeded() {
+        changeRole(10, Role.REMOVED, "n2", "n3");
+        strike("kill", "one", 19, 120, List.of("n2", "n3"), List.of());
+        events.add(new MemberRequest(20 * SECOND, "n2", Role.VOTER).toEvent());
+
+        assertThat(judge()).isInstanceOf(Verdict.Valid.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10, true", "19, false"})
+    void aNodeThatWasAddedAgainCountsOnceAllKnowOfIt(int addedAt, boolean isViolated) {
+        changeRole(5, Role.REMOVED, "n2");
+        changeRole(addedAt, Role.VOTER, "n2");
+        killFollower();
+
+        assertThat(judge() instanceof Verdict.Violated).isEqualTo(isViolated);
+    }
+
+    @Test
+    void aTransferIsNoSignOfAFailover() {
+        killFollower();
+        promise = new ServicePromise(NODES, 2, false, false, false, true);
+        events.add(new MemberRequest(149 * SECOND, "n2", Role.LEADER).toEvent());
+        events.add(new NemesisEvent.LeaderSeen(150 * SECOND, "n2", 2));
+
+        assertThat(judge()).isInstanceOf(Verdict.Valid.class);
+    }
+
+    @Test
+    void aUsersOperationIsNotExcusedByAnotherThatNeedsNoQuorum() {
+        killFollower();
+        timesOut = true;
+        logsIn = true;
+
+        assertThat(
+                        new OperationProgress(record(Goal.Answers.EACH_OPERATION))
+                                .check()
+                                .verdict()
+                                .sentence())
+                .startsWith(
+                        "unavailable majority: n1 and n2 were up and connected, but served no write");
     }
 
     @ParameterizedTest
@@ -109,8 +189,9 @@ final class ServiceDuringFaultsTest {
         "disk, slow, 60, 80, false",
         "pause, one, 60, 80, false",
         "clock, slow, 5, 10, true",
-        "membership, remove-one, 5, 10, true",
-        "membership, remove-one, 5, 19, false",
+        "membership, transfer, 5, 10, true",
+        "membership, transfer, 60, 80, false",
+        "membership, several, 60, 80, false",
         "wipe, one, 5, 10, false",
         "disk, flip, 5, 10, false"
     })
@@ -169,6 +250,19 @@ final class ServiceDuringFaultsTest {
         strike("kill", "one", 19, 120, List.of("n3"), List.of());
     }
 
+    /// Adds the requests for a role, and the list in which n1 shows it. All other nodes vote.
+    private void changeRole(int second, Role role, String... nodes) {
+        long nanos = second * SECOND;
+        List<String> changed = List.of(nodes);
+        changed.forEach(node -> events.add(new MemberRequest(nanos, node, role).toEvent()));
+        List<String> voters =
+                NODES.stream()
+                        .filter(node -> role == Role.VOTER || !changed.contains(node))
+                        .toList();
+        List<String> learners = role == Role.LEARNER ? changed : List.of();
+        events.add(new MembersSeen(nanos, "n1", 1, voters, learners, nanos).toEvent());
+    }
+
     private void strike(
             String kind,
             String variant,
@@ -184,16 +278,12 @@ final class ServiceDuringFaultsTest {
     }
 
     private Verdict judge() {
+        return Progress.check(record(Goal.Answers.READS_AND_WRITES)).verdict();
+    }
+
+    private RunRecord record(Goal.Answers answers) {
         HistoryInMemory log = new HistoryInMemory();
-        log.nemesis(
-                new Goal(
-                                List.of(),
-                                Goal.Answers.READS_AND_WRITES,
-                                SECOND,
-                                false,
-                                Probing.NONE,
-                                promise)
-                        .toEvent(0));
+        log.nemesis(new Goal(List.of(), answers, SECOND, false, Probing.NONE, promise).toEvent(0));
         log.nemesis(new NemesisEvent.PhaseEntered(0, RunPhase.LOAD));
         log.nemesis(new NemesisEvent.LeaderSeen(0, "n1", 1));
         long process = 0;
@@ -202,6 +292,10 @@ final class ServiceDuringFaultsTest {
             events.stream().filter(event -> event.timeNanos() == nanos).forEach(log::nemesis);
             if (second == 200) {
                 log.nemesis(new NemesisEvent.PhaseEntered(nanos, RunPhase.HEAL));
+            }
+            if (logsIn) {
+                log.invoke(nanos, ++process, "login", "k", new Result.Value(0), "n1", null, 0);
+                log.ok(nanos, process, "login", "k", new Result.Value(0), History.NO_VERSION);
             }
             for (String node : asked) {
                 log.invoke(
@@ -222,7 +316,6 @@ final class ServiceDuringFaultsTest {
             }
         }
         Expectations expectations = new Expectations(List.of(), 0, 0, 60 * SECOND);
-        return Progress.check(new RunRecord(log.history(), List.of(), List.of(), expectations))
-                .verdict();
+        return new RunRecord(log.history(), List.of(), List.of(), expectations);
     }
 }

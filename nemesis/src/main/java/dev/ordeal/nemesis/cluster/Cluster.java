@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.cluster;
 
 import dev.ordeal.checker.history.Incident;
+import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.Link;
@@ -22,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.regex.Pattern;
 
 /// Nodes of a replicated system that can be started, injected with faults and healed. Every method is called on the scheduler's thread and
@@ -193,6 +195,10 @@ public interface Cluster extends AutoCloseable {
 
     /// Notifies the listener of each message with a planned delivery when it is sent, with a description.
     default void onPlannedDelivery(BiConsumer<Delivery, String> listener) {}
+
+    /// Notifies the listener, on the scheduler's thread, of each new request to change the members or the leader, and from then on of
+    /// each new list of members. It gets a function that makes the event for the current time of the history.
+    default void onMemberEvent(Consumer<LongFunction<NemesisEvent>> listener) {}
 
     /// Completes with the first broken rule of the algorithm, if the cluster can observe its nodes; otherwise never.
     default CompletableFuture<Breach> breach() {

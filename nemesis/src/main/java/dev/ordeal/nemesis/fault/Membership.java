@@ -18,6 +18,13 @@ public record Membership(MembershipChange change) implements OwnFault {
         return new Injection.Reconfigured(MembershipChange.TRANSFER, new TreeSet<>(Set.of(node)));
     }
 
+    /// Whether this is a fault of this kind, perhaps aimed at one node, that removes or demotes members.
+    public static boolean takesVotes(Fault fault) {
+        return (fault instanceof AtService aimed ? aimed.fault() : fault)
+                        instanceof Membership(MembershipChange change)
+                && change.takesVotes();
+    }
+
     @Override
     public Traits traits() {
         Set<Control> needs =

@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.sim;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.Link;
@@ -55,6 +56,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
@@ -743,6 +745,11 @@ public final class SimulatedCluster implements Cluster {
     @Override
     public CompletableFuture<Breach> breach() {
         return breaches.first();
+    }
+
+    @Override
+    public void onMemberEvent(Consumer<LongFunction<NemesisEvent>> listener) {
+        administrator.onEvent(listener);
     }
 
     @Override

@@ -96,7 +96,7 @@ public final class Goals {
         if (nodes.size() < MIN_REPLICAS
                 || spec.services().clientNodes().size() < nodes.size()
                 || spec.testsApplication()
-                || !answers(scenario).areNeededAroundStrikes()
+                || !hasEvenLoad(scenario)
                 || (isSimulated && !isCalm(scenario))) {
             return Optional.empty();
         }
@@ -121,15 +121,24 @@ public final class Goals {
         return conditions.equals(conditions.calmed()) && scenario.deliveries().isEmpty();
     }
 
+    /// Whether the clients ask all nodes throughout the load.
+    private static boolean hasEvenLoad(Scenario scenario) {
+        return !sendsOwnRequests(scenario)
+                && scenario.spec().upgradeFrom() == null
+                && !scenario.isApplicationTry()
+                && !scenario.spec().workload().name().equals(OwnLoad.TESTS);
+    }
+
+    private static boolean sendsOwnRequests(Scenario scenario) {
+        return !scenario.plan().episodes().isEmpty() || scenario.onlyComparesVersions();
+    }
+
     private static Goal.Answers answers(Scenario scenario) {
         RunSpec spec = scenario.spec();
-        if (!scenario.plan().episodes().isEmpty() || scenario.onlyComparesVersions()) {
+        if (sendsOwnRequests(scenario)) {
             return Goal.Answers.TO_OWN_REQUESTS;
         }
-        if (spec.upgradeFrom() != null
-                || scenario.isApplicationTry()
-                || spec.workload().name().equals(OwnLoad.TESTS)
-                || CheckRole.areOnlyOfProgress(scenario.checks())) {
+        if (!hasEvenLoad(scenario) || CheckRole.areOnlyOfProgress(scenario.checks())) {
             return Goal.Answers.WHILE_HEALTHY;
         }
         return spec.workload().own().isPresent()

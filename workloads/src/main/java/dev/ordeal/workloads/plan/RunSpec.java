@@ -9,6 +9,7 @@ import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.data.Durability;
 import dev.ordeal.checker.data.HeldLocks;
 import dev.ordeal.checker.data.StaleReadsCheck;
+import dev.ordeal.checker.nodes.RemovedNodes;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
@@ -20,6 +21,7 @@ import dev.ordeal.nemesis.system.DescribedRequests;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.FinalChecks;
 import dev.ordeal.nemesis.system.Leadership;
+import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.RepeatedRequests;
@@ -224,6 +226,9 @@ public record RunSpec(
                 && known != null
                 && Explorable.of(known).hasRisingRevisions()) {
             checks.add("rising revisions");
+        }
+        if (known instanceof Membership) {
+            checks.add(RemovedNodes.NAME);
         }
         checks.add(cluster() == ClusterKind.SIM ? "invariants" : "nodes");
         if (versionComparison().isPresent()) {

@@ -5,6 +5,7 @@ import dev.ordeal.applicationchecks.serial.SerialCheck;
 import dev.ordeal.applicationchecks.serial.VersionCheck;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.data.Durability;
+import dev.ordeal.checker.nodes.RemovedNodes;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
@@ -12,6 +13,7 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Course;
+import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.system.Claims;
@@ -151,7 +153,16 @@ public record Scenario(
         if (check.equals(SerialCheck.NAME) && spec.finalChecks().serial() != null) {
             return hasSerialEpisodes();
         }
+        if (check.equals(RemovedNodes.NAME) && !takesVotes()) {
+            return false;
+        }
         return !hasSerialEpisodes() || roleOf(check) == CheckRole.NODES;
+    }
+
+    /// Whether a fault of the run, or one that may be added to it, removes or demotes a member.
+    private boolean takesVotes() {
+        return Stream.concat(spec.faults().stream(), strikes().stream().map(Strike::fault))
+                .anyMatch(Membership::takesVotes);
     }
 
     /// The check that compares its episodes with each other; empty unless they are those of the serial check.

@@ -41,6 +41,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -164,11 +165,19 @@ public final class Runner {
         var unused = cluster.breach().thenAccept(recordLater);
         cluster.onPlannedDelivery(recorder::recordPlannedMessage);
         cluster.onNodeFailure(this::recordNodeFailure);
+        cluster.onMemberEvent(this::recordMemberEvent);
         unused =
                 cluster.flood()
                         .applyToEither(
                                 cluster.failedStep(),
                                 why -> stop.cutShortBecauseOf(new ClusterException(why)));
+    }
+
+    /// Records an event about the members, unless the healing is over. The cluster goes on reporting them until it is closed.
+    private void recordMemberEvent(LongFunction<NemesisEvent> event) {
+        if (recorder.phase() == RunPhase.LOAD || recorder.phase() == RunPhase.HEAL) {
+            recorder.annotate(event);
+        }
     }
 
     private void recordNodeFailure(NemesisEvent.NodeFailed failure) {

@@ -70,14 +70,17 @@ record MutantRun(Flaw mutant, String workload, String faults, Setting setting, l
     }
 
     Scenario plan() {
-        boolean hidesLeader = setting == Setting.UNKNOWN_LEADER;
+        return plan(
+                setting == Setting.UNKNOWN_LEADER ? "mutant-store" : "mutant-store-with-leader");
+    }
+
+    /// Plans the run for this variant of the store.
+    Scenario plan(String system) {
         Workload builtIn = Workload.named(workload).orElseThrow();
         Workload named = setting == Setting.OWN_OPERATIONS ? new OwnOperations(builtIn) : builtIn;
         String requested = requestedFaults();
         TestSpec spec =
-                new TestSpec(
-                                hidesLeader ? "mutant-store" : "mutant-store-with-leader",
-                                RunSpec.ClusterKind.SIM)
+                new TestSpec(system, RunSpec.ClusterKind.SIM)
                         .workload(named)
                         .faults(requested)
                         .seed(seed)

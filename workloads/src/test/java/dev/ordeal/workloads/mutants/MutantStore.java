@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// A small correct store for all built-in workloads, which runs in `sim`, and its [mutants][Flaw]. This class does not tell its
@@ -82,6 +83,30 @@ public class MutantStore implements SimulatedSystem, TestedSystem {
         }
     }
 
+    /// The same store, in which only n1 ever leads. It tells its leader, but not that it has no failover.
+    public static final class FixedPrimary extends MutantStore implements Leadership {
+        static final String NAME = "mutant-store-with-fixed-primary";
+
+        @Override
+        public String name() {
+            return NAME;
+        }
+
+        @Override
+        boolean mayLead(NodeId node) {
+            return node.name().equals("n1");
+        }
+
+        @Override
+        public NodeStatus status(Placement node, Duration timeout) {
+            throw new UnsupportedOperationException("it runs only in sim");
+        }
+    }
+
+    boolean mayLead(NodeId node) {
+        return true;
+    }
+
     @Override
     public String name() {
         return "mutant-store";
@@ -105,15 +130,20 @@ public class MutantStore implements SimulatedSystem, TestedSystem {
     public Deployment deploy(Setting setting, Tuning tuning, Optional<String> bug) {
         return new Nodes(
                 bug.map(Variant::ofBug).orElseGet(() -> Objects.requireNonNull(UNPLANTED.get())),
+                this::mayLead,
                 new HashMap<>());
     }
 
-    private record Nodes(Variant variant, Map<NodeId, List<Object>> journals)
+    private record Nodes(
+            Variant variant, Predicate<NodeId> mayLead, Map<NodeId, List<Object>> journals)
             implements Deployment, SimulatedClient {
         @Override
         public SimulatedNode start(Host host) throws IOException {
             return new RaftNode(
-                    host, variant, journals.computeIfAbsent(host.id(), first -> new ArrayList<>()));
+                    host,
+                    variant,
+                    mayLead.test(host.id()),
+                    journals.computeIfAbsent(host.id(), first -> new ArrayList<>()));
         }
 
         @Override

@@ -60,6 +60,7 @@ final class RaftNode implements SimulatedNode {
 
     private final Host host;
     private final MutantStore.Variant variant;
+    private final boolean mayLead;
     private final Mutant mutant;
 
     /// Null unless this node is a generated mutant.
@@ -91,9 +92,11 @@ final class RaftNode implements SimulatedNode {
     /// A leader continues the time of the last entry, because the monotonic clocks of two machines cannot be compared.
     private long logTimeOffset;
 
-    RaftNode(Host host, MutantStore.Variant variant, List<Object> records) throws IOException {
+    RaftNode(Host host, MutantStore.Variant variant, boolean mayLead, List<Object> records)
+            throws IOException {
         this.host = host;
         this.variant = variant;
+        this.mayLead = mayLead;
         this.mutant = variant.flaw() instanceof Mutant written ? written : Mutant.NONE;
         this.shortcut =
                 variant.flaw() instanceof Shortcut generated && generated.isAt(host.id())
@@ -170,6 +173,10 @@ final class RaftNode implements SimulatedNode {
         if (leads()) {
             dueNanos = now() + HEARTBEAT_NANOS;
             host.peers().forEach(this::replicate);
+            return;
+        }
+        if (!mayLead) {
+            resetTimer();
             return;
         }
         store(new Vote(vote.term + 1, host.id()));

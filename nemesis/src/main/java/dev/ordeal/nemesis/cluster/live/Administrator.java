@@ -2,6 +2,8 @@ package dev.ordeal.nemesis.cluster.live;
 
 import static dev.ordeal.nemesis.system.NodeStatus.newestLeader;
 
+import dev.ordeal.checker.events.MemberRequest.Role;
+import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cancellable;
 import dev.ordeal.nemesis.cluster.ProbeResult;
@@ -21,6 +23,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -87,6 +90,7 @@ public final class Administrator {
     private final RandomGenerator random;
     private final Administered cluster;
     private final Timeouts timeouts;
+    private final MemberLog log;
     private final Set<Injection.Reconfigured> inForce = new LinkedHashSet<>();
     private boolean asking;
     private @Nullable Cancellable next;
@@ -118,12 +122,19 @@ public final class Administrator {
         this.random = random;
         this.cluster = cluster;
         this.timeouts = timeouts;
+        this.log = new MemberLog(time);
+    }
+
+    /// See [dev.ordeal.nemesis.cluster.Cluster#onMemberEvent].
+    public void onEvent(Consumer<LongFunction<NemesisEvent>> listener) {
+        log.listener = listener;
     }
 
     /// Completes when the change is made, or after its time-out.
     public CompletableFuture<Void> strike(Injection.Reconfigured injection) {
         inForce.add(injection);
         done = 0;
+        log.forgetTransfersTo(injection.nodes());
         work();
         return until(
                 leaders -> isEffective(injection, leaders), time.nanos() + timeouts.strikeNanos);
@@ -135,6 +146,9 @@ public final class Administrator {
             return CompletableFuture.completedFuture(null);
         }
         hasReplaced.remove(injection);
+        if (inForce.isEmpty()) {
+            log.noteAllWanted();
+        }
         work();
         return until(this::isRestored, time.nanos() + HEAL_NANOS);
     }
@@ -214,7 +228,14 @@ public final class Administrator {
 
     private void ask() {
         asking = true;
-        RunThreads.supervise(time, cluster.leaders().thenAccept(this::act));
+        long beganNanos = time.nanos();
+        RunThreads.supervise(
+                time,
+                cluster.leaders()
+                        .thenAccept(leaders -> {
+                            log.noteLeaders(leaders, beganNanos);
+                            act(leaders);
+                        }));
     }
 
     /// It never stops, because the apparent leader may be deposed, and a later leader may still carry out an unanswered change.
@@ -304,7 +325,7 @@ public final class Administrator {
         switch (injection.change()) {
             case TRANSFER -> ask(leader, new Change.Transfer(injection.nodes().first()));
             case REPLACE -> replace(injection, leader);
-            case DEMOTE -> demote(leader, injection.nodes().first());
+            case DEMOTE -> injection.nodes().forEach(node -> demote(leader, node));
             case REMOVE_ONE, REMOVE_LEADER, SEVERAL ->
                     injection.nodes().forEach(node -> remove(leader, node, made -> {}));
         }
@@ -318,8 +339,9 @@ public final class Administrator {
     }
 
     private void demote(NodeStatus leader, NodeId voter) {
-        if (cluster.mayRemove()) {
+        if (cluster.mayRemove() && leader.voters().contains(voter)) {
             askedToRemove = true;
+            log.noteRequest(voter, Role.LEARNER);
             cluster.demote(leader.node(), voter, openRequest(made -> {}));
         }
     }
@@ -335,6 +357,11 @@ public final class Administrator {
     }
 
     private void ask(NodeStatus leader, Change change, Consumer<Boolean> onAnswer) {
+        switch (change) {
+            case Change.Add add -> log.noteRequest(add.node(), Role.VOTER);
+            case Change.Remove remove -> log.noteRequest(remove.node(), Role.REMOVED);
+            case Change.Transfer transfer -> log.noteRequest(transfer.to(), Role.LEADER);
+        }
         cluster.ask(leader.node(), change, openRequest(onAnswer));
     }
 

@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.cluster.live;
 import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.checker.failure.Excuse;
+import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
@@ -41,6 +42,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -131,6 +134,11 @@ final class FaultsInForce {
 
     Repeats repeats() {
         return repeats;
+    }
+
+    /// See [Cluster#onMemberEvent].
+    void onMemberEvent(Consumer<LongFunction<NemesisEvent>> listener) {
+        administrator.onEvent(listener);
     }
 
     /// See [Cluster#failedStep].

@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.cluster.live;
 
 import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.Incident;
+import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
@@ -73,6 +74,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -457,6 +459,11 @@ public final class LiveCluster implements Cluster {
             spec.notes().accept(failure.sentence());
         }
         scheduler.after(0, () -> onFailure.accept(failure));
+    }
+
+    @Override
+    public void onMemberEvent(Consumer<LongFunction<NemesisEvent>> listener) {
+        faults.onMemberEvent(listener);
     }
 
     @Override

@@ -1,0 +1,96 @@
+package dev.ordeal.nemesis.cluster.live;
+
+import dev.ordeal.checker.events.MemberRequest;
+import dev.ordeal.checker.events.MemberRequest.Role;
+import dev.ordeal.checker.events.MembersSeen;
+import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.system.NodeStatus;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+
+/// Turns what an [Administrator] asks and sees into events of the history. It leaves out repetitions.
+final class MemberLog {
+    private final Scheduler time;
+
+    /// Gets each event as a function of the history's current time.
+    Consumer<LongFunction<NemesisEvent>> listener = event -> {};
+
+    /// The nodes that are not wanted as voters.
+    private final Map<NodeId, Role> wanted = new TreeMap<>();
+
+    private final Set<NodeId> transferTargets = new HashSet<>();
+
+    /// The latest answer, without its times; null before the first.
+    private @Nullable MembersSeen latest;
+
+    /// When the question for that answer began, on the scheduler's clock.
+    private long askedNanos;
+
+    MemberLog(Scheduler time) {
+        this.time = time;
+    }
+
+    void noteRequest(NodeId node, Role role) {
+        boolean isNew =
+                switch (role) {
+                    case LEADER -> transferTargets.add(node);
+                    case VOTER -> wanted.remove(node) != null;
+                    case LEARNER, REMOVED -> wanted.put(node, role) != role;
+                };
+        if (isNew) {
+            listener.accept(now -> new MemberRequest(now, node.name(), role).toEvent());
+        }
+    }
+
+    /// Makes the next request of a transfer to one of these nodes count as a new one.
+    void forgetTransfersTo(Collection<NodeId> nodes) {
+        transferTargets.removeAll(nodes);
+    }
+
+    /// Notes that all nodes are to vote again, also those whose removal has not happened so far.
+    void noteAllWanted() {
+        List.copyOf(wanted.keySet()).forEach(node -> noteRequest(node, Role.VOTER));
+    }
+
+    /// Notes the answer to a question that began at this time of the scheduler.
+    void noteLeaders(List<NodeStatus> leaders, long beganNanos) {
+        MembersSeen seen =
+                NodeStatus.newestLeader(leaders)
+                        .map(leader ->
+                                new MembersSeen(
+                                        0,
+                                        leader.node().name(),
+                                        leader.term(),
+                                        listNames(leader.voters()),
+                                        listNames(leader.learners()),
+                                        0))
+                        .orElse(new MembersSeen(0, null, 0, List.of(), List.of(), 0));
+        if (!seen.equals(latest)) {
+            long ageNanos = time.nanos() - (latest == null ? beganNanos : askedNanos);
+            listener.accept(now ->
+                    new MembersSeen(
+                                    now,
+                                    seen.leader(),
+                                    seen.term(),
+                                    seen.voters(),
+                                    seen.learners(),
+                                    now - ageNanos)
+                            .toEvent());
+        }
+        latest = seen;
+        askedNanos = beganNanos;
+    }
+
+    private static List<String> listNames(Collection<NodeId> nodes) {
+        return nodes.stream().map(NodeId::name).toList();
+    }
+}
