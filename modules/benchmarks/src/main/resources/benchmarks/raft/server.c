@@ -4,6 +4,8 @@
 //
 // By default, all messages to a peer share one connection, and so stay in order. With POOLED=1, each request takes an
 // idle connection of a pool and gets its reply there, as with an HTTP or RPC library, so messages can overtake others.
+//
+// The status port also changes the members, one node at a time, and transfers the leadership. All nodes vote at first.
 #include "wire.h"
 
 typedef enum { FOLLOWER, CANDIDATE, LEADER } Role;
@@ -43,6 +45,14 @@ static struct {
 static State state;  // Everything up to state.index is applied.
 static State snapshot;
 static struct {
+    int voters, learners, index;  // Sets of nodes, from the latest configuration in the log, committed or not.
+} members;
+static struct {
+    int to;  // 0: the leader is not handing over.
+    long until;
+    bool has_asked;
+} handover;
+static struct {
     int fd, index, term, size;  // Of the file with the chunks so far. It is open if fd is not 0.
 } incoming;
 static Entry ring[RING_SIZE];  // The entries after base_index, up to last_index.
@@ -71,12 +81,26 @@ static bool logs_entries;  // LOG_ENTRIES is set: log what the checks commit and
 static bool bug_enabled(const char *name) { return enabled_bugs && strstr(enabled_bugs, name); }
 static int min(int a, int b) { return a < b ? a : b; }
 static int term_at(int i) { return i == base_index ? base_term : i > base_index && i <= last_index ? LOG(i).term : -1; }
-static bool is_majority(int set) { return __builtin_popcount(set) > node_count / 2; }
+static int all_nodes(void) { return (2 << node_count) - 2; }
+static bool is_voter(int node) { return members.voters >> node & 1; }
+static bool is_member(int node) { return (members.voters | members.learners) >> node & 1; }
+static bool is_majority(int set) { return __builtin_popcount(set & members.voters) > __builtin_popcount(members.voters) / 2; }
 static void reset_election_timer(void) { election_at = now + ELECTION_MS + random() % ELECTION_MS; }
 
 static unsigned checksum(unsigned sum, const Entry *e) {
     for (size_t i = 0; i < offsetof(Entry, sum); i++) sum = (sum ^ ((unsigned char *)e)[i]) * 16777619;
     return sum;
+}
+
+// A configuration is applied like a write of the key `members`, so snapshots contain it.
+static void find_members(void) {
+    members.voters = all_nodes(), members.learners = members.index = 0;
+    const char *latest = "";
+    for (int i = 0; i < snapshot.count; i++)
+        if (!strcmp(snapshot.items[i].key, "members")) latest = snapshot.items[i].value;
+    for (int i = base_index + 1; i <= last_index; i++)
+        if (LOG(i).op == CONFIGURE) latest = LOG(i).value, members.index = i;
+    sscanf(latest, "%d %d", &members.voters, &members.learners);
 }
 
 // ---- Disk: meta, snapshot, incoming and wal. A record of the wal replaces those with the same or a higher index.
@@ -175,6 +199,10 @@ static void recover(void) {
     state = snapshot;
     drop_log_before_snapshot();
     rewrite_wal();
+    find_members();
+    // BUG revived-members
+    if (bug_enabled("revived-members")) members.voters = all_nodes(), members.learners = 0;
+    // END
     // BUG vote-not-saved
     if (bug_enabled("vote-not-saved")) meta.vote = 0;
     // END
@@ -232,7 +260,7 @@ static void answer(Caller caller, Outcome outcome, Entry e) {
 
 static void step_down(void) {
     if (role == LEADER) log_line("steps down in term %d\n", meta.term), reset_election_timer();
-    role = FOLLOWER, leader = 0;
+    role = FOLLOWER, leader = 0, handover.to = 0;
     while (read_count) read_count--, answer(reads[read_count].caller, REFUSED, reads[read_count].entry);
 }
 
@@ -246,6 +274,11 @@ static void count_vote(int from) {
 }
 
 static void campaign(void) {
+    bool may_lead = is_voter(self);
+    // BUG non-voter-stands
+    if (bug_enabled("non-voter-stands")) may_lead = 1;
+    // END
+    if (!may_lead) return step_down(), reset_election_timer();
     role = CANDIDATE, leader = 0, votes = 0;
     meta.term++, meta.vote = self;
     save_meta();
@@ -277,6 +310,7 @@ static void on_append(Message *m, Message *reply) {
             panic("entry %d is committed and is to be replaced\n", e->index);
         if (e->index <= last_index) log_line("drops entries %d..%d\n", e->index, last_index);
         append(*e);
+        if (e->op == CONFIGURE || e->index <= members.index) find_members();
     }
     int matched = end;
     // BUG commit-past-match
@@ -301,6 +335,10 @@ static void install_incoming(void) {
     state = snapshot;
     drop_log_before_snapshot();
     rewrite_wal();
+    // BUG install-keeps-members
+    if (bug_enabled("install-keeps-members")) return;
+    // END
+    find_members();
 }
 
 // Takes a chunk of the snapshot at m->index. The reply to the last one is that to an append; the others say where to go on.
@@ -369,6 +407,7 @@ static void replicate(void) {
     if (heartbeat_due) heartbeat_at = now + HEARTBEAT_MS;
     EACH_PEER(i) {
         Peer *p = &peers[i];
+        if (!is_member(i)) continue;
         if (heartbeat_due) p->in_flight = min(p->in_flight, MAX_IN_FLIGHT - 1);
         bool has_room = p->in_flight < MAX_IN_FLIGHT;
         Message m = {.kind = APPEND,
@@ -403,6 +442,62 @@ static void advance_commit(void) {
         // END
         if (is_current_term && is_majority(replicas)) commit = i;
     }
+}
+
+// ---- Members and the transfer of leadership
+
+static bool begin_handover(int to) {
+    if (handover.to || to == self || !is_voter(to)) return 0;
+    log_line("hands over to n%d\n", to);
+    handover.to = to, handover.until = now + 2 * ELECTION_MS, handover.has_asked = 0;
+    return 1;
+}
+
+// The leader takes no writes meanwhile, so that the target's log stays complete.
+static void continue_handover(void) {
+    if (!handover.has_asked && peers[handover.to].match == last_index)
+        send_to_peer(handover.to, &(Message){.kind = TIMEOUT_NOW}, 0), handover.has_asked = 1;
+    // BUG endless-handover
+    if (bug_enabled("endless-handover")) return;
+    // END
+    if (now >= handover.until) handover.to = 0;
+}
+
+// Begins a change, and does not wait for its commit. A leader never takes its own vote, but hands over first.
+static bool change_members(const char *verb, int node) {
+    int bit = 1 << node, voters = members.voters & ~bit, learners = members.learners & ~bit;
+    bool adds = !strcmp(verb, "add"), promotes = !strcmp(verb, "promote"), demotes = !strcmp(verb, "demote");
+    if (handover.to || members.index > commit || term_at(commit) != meta.term) return 0;
+    if ((adds && is_member(node)) || (promotes && is_voter(node))) return 1;
+    if (node == self) {
+        int best = 0;
+        EACH_PEER(p) if (is_voter(p) && (!best || peers[p].match > peers[best].match)) best = p;
+        if (best) begin_handover(best);
+        return 0;
+    }
+    if (!adds && !is_member(node)) return 0;
+    if (promotes && peers[node].match + MAX_BATCH < commit) return 0;
+    if (adds) peers[node].next = last_index + 1, peers[node].match = peers[node].in_flight = 0;
+    Entry e = {.index = last_index + 1, .term = meta.term, .op = CONFIGURE, .key = "members"};
+    snprintf(e.value, TEXT_SIZE, "%d %d", voters | (promotes ? bit : 0), learners | (adds || demotes ? bit : 0));
+    log_line("begins to %s n%d\n", verb, node);
+    append(e);
+    sync_wal();  // Otherwise only a node that may not campaign could have the entry after a crash.
+    find_members();
+    return 1;
+}
+
+// Handles a request to the status port, such as GET /voters or POST /remove?n=2, and returns whether it has succeeded.
+static bool administer(const char *request, char *body) {
+    char verb[16] = "";
+    int node = 0;
+    sscanf(request, "%*s /%15[a-z]?n=%d", verb, &node);
+    if (role != LEADER) return 0;
+    if (node >= 1 && node <= node_count) return strcmp(verb, "transfer") ? change_members(verb, node) : begin_handover(node);
+    int listed = !strcmp(verb, "voters") ? members.voters : !strcmp(verb, "learners") ? members.learners : 0;
+    for (int p = 1; p <= node_count; p++)
+        if (listed >> p & 1) body += sprintf(body, "n%d ", p);
+    return 1;
 }
 
 // ---- The store
@@ -457,7 +552,7 @@ static void serve_reads(void) {
 static void on_request(Message *m) {
     Entry e = m->entries[0];
     if (role != LEADER && leader && !m->from) return send_to_peer(leader, m, sizeof e);
-    if (role != LEADER || read_count == MAX_READS || last_index - base_index > RING_SIZE / 2)
+    if (role != LEADER || (handover.to && e.op != READ) || read_count == MAX_READS || last_index - base_index > RING_SIZE / 2)
         return answer(m->caller, REFUSED, e);
     if (e.op == READ) {
         round_wanted = round_sent + 1;
@@ -473,6 +568,8 @@ static void on_message(Message *m) {
     peers[m->from].asked_at = 0;
     if (m->kind == REQUEST) return on_request(m);
     if (m->kind == ANSWER) return answer(m->caller, m->ok, m->entries[0]);
+    // A removed node does not learn of its removal, and keeps campaigning.
+    if (m->kind == REQUEST_VOTE && leader && !is_voter(m->from)) return;
     bool changed = m->term > meta.term;
     if (changed) meta.term = m->term, meta.vote = 0, step_down();
     bool granted = m->kind == REQUEST_VOTE && grants_vote(m);
@@ -486,6 +583,7 @@ static void on_message(Message *m) {
     if (bug_enabled("old-vote") && m->kind == VOTE) current = 1;
     // END
     if (m->kind == REQUEST_VOTE) send_to_peer(m->from, &(Message){.kind = VOTE, .ok = granted}, 0);
+    if (m->kind == TIMEOUT_NOW && current && role == FOLLOWER) campaign();
     if (m->kind == VOTE && current && role == CANDIDATE && m->ok) count_vote(m->from);
     if (m->kind == APPEND_REPLY && current && role == LEADER) on_appended(m);
     if (m->kind == SNAPSHOT_REPLY && current && role == LEADER) on_chunk_stored(m);
@@ -504,6 +602,7 @@ static void on_message(Message *m) {
 // A leader sends entries while it syncs them. Other nodes sync first.
 static void finish_iteration(void) {
     if (role != LEADER && now >= election_at) campaign();
+    if (handover.to) continue_handover();
     if (role == LEADER) replicate(), flush_all();
     // BUG reply-before-sync
     if (bug_enabled("reply-before-sync")) flush_all();
@@ -517,10 +616,12 @@ static void finish_iteration(void) {
 
 static void on_input(int slot) {
     Connection *c = &slots[slot];
-    if (slot_port[slot] == STATUS_PORT) {  // The status port speaks just enough HTTP to say who leads.
+    if (slot_port[slot] == STATUS_PORT) {  // The status port speaks just enough HTTP.
         if (!c->open || !memmem(c->in, c->in_size, "\r\n\r\n", 4)) return;
-        c->out_size = sprintf(c->out, "HTTP/1.1 %s\r\nContent-Length: 0\r\nConnection: close\r\n\r\n",
-                              role == LEADER ? "200 OK" : "503 No");
+        char body[4 * MAX_NODES] = "";
+        c->in[c->in_size - 1] = 0;
+        const char *status = administer(c->in, body) ? "200 OK" : "503 No";
+        c->out_size = sprintf(c->out, "HTTP/1.1 %s\r\nContent-Length: %zu\r\nConnection: close\r\n\r\n%s", status, strlen(body), body);
         return flush(c), disconnect(c);
     }
     request_connection = c;

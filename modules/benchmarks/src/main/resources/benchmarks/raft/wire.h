@@ -16,8 +16,8 @@
 #include <unistd.h>
 
 enum { TEXT_SIZE = 16, MAX_KEYS = 512, MAX_BATCH = 8, CHUNK_SIZE = 256, BUFFER_SIZE = 32768 };
-typedef enum { NOOP, READ, WRITE, CAS } Op;
-typedef enum { REQUEST_VOTE = 1, VOTE, APPEND, APPEND_REPLY, SNAPSHOT, REQUEST, ANSWER, SNAPSHOT_REPLY } MessageKind;
+typedef enum { NOOP, READ, WRITE, CAS, CONFIGURE } Op;
+typedef enum { REQUEST_VOTE = 1, VOTE, APPEND, APPEND_REPLY, SNAPSHOT, REQUEST, ANSWER, SNAPSHOT_REPLY, TIMEOUT_NOW } MessageKind;
 typedef enum { DONE, MISMATCH, REFUSED } Outcome;
 
 // Keys and values are kept as the JSON text that the client got. An empty value is absent.

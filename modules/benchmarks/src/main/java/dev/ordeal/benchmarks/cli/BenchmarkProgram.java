@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,10 +20,22 @@ record BenchmarkProgram(String name, String workload, String description, List<S
     private static final List<String> RAFT =
             List.of("raft/server.c", "raft/client.c", "raft/wire.h");
 
+    /// The Raft server with a description that can change its members.
+    private static final String MEMBERS = "members";
+
+    /// The bugs of the Raft server that only [#MEMBERS] can show. It is not measured with the others again.
+    private static final Set<String> OF_MEMBERS =
+            Set.of(
+                    "non-voter-stands",
+                    "install-keeps-members",
+                    "revived-members",
+                    "endless-handover");
+
     static final List<BenchmarkProgram> ALL =
             List.of(
                     new BenchmarkProgram("raft", "register", "raft/ordeal.yaml", RAFT),
                     new BenchmarkProgram("pooled", "register", "raft/pooled.yaml", RAFT),
+                    new BenchmarkProgram(MEMBERS, "register", "raft/members.yaml", RAFT),
                     new BenchmarkProgram(
                             "chain",
                             "register",
@@ -43,7 +56,8 @@ record BenchmarkProgram(String name, String workload, String description, List<S
                         Stream.of(NONE),
                         BUG.matcher(resource(sources.getFirst()))
                                 .results()
-                                .map(match -> match.group(1)))
+                                .map(match -> match.group(1))
+                                .filter(bug -> OF_MEMBERS.contains(bug) == name.equals(MEMBERS)))
                 .toList();
     }
 
