@@ -36,7 +36,8 @@ import java.util.stream.Stream;
 
 /// The faults that a system claims to bear, so that a violation under them is its own fault.
 public final class Tolerance {
-    /// Crashes, delays and reported errors. Wrong clocks, full or damaged disks and changes of members need the system's word.
+    /// Crashes, delays and reported errors. Wrong clocks and full or damaged disks need the system's word. Only a system that
+    /// describes how its members change can have `membership`.
     private static final Set<String> USUAL =
             Set.of(
                     "partition",
@@ -51,6 +52,7 @@ public final class Tolerance {
                     OutsideFault.KIND,
                     "fail",
                     "chore",
+                    "membership",
                     "stop",
                     "tcp");
 

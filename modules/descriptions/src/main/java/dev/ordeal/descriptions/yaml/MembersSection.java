@@ -25,9 +25,9 @@ record MembersSection(
     record Learners(
             Question list, @Nullable MemberOperation promote, @Nullable MemberOperation demote) {}
 
-    /// @param isAttached whether somebody else starts the nodes, so that none can be wiped
+    /// @param cannotWipe whether the nodes are attached, or those of a compose project, whose data Ordeal never deletes
     static MembersSection read(
-            Section members, ServiceReader reader, UserCommands commands, boolean isAttached) {
+            Section members, ServiceReader reader, UserCommands commands, boolean cannotWipe) {
         boolean onlyTransfers = List.of("transfer").equals(List.copyOf(members.keys()));
         if (!onlyTransfers) {
             Stream.of("list", "add", "remove").forEach(members::require);
@@ -42,7 +42,7 @@ record MembersSection(
                         readLearners(members, reader, commands),
                         reader.command(members, "args", arguments, true),
                         members.flag("rejoins_with_data")
-                                .orElse(arguments.isEmpty() || isAttached));
+                                .orElse(arguments.isEmpty() || cannotWipe));
         members.nothingElse();
         return read;
     }

@@ -355,7 +355,8 @@ final class ServiceReader {
                     "members",
                     "members needs leader, because the leader is asked for them: add  leader: \"http://{ip}:{client}/leader\"");
         }
-        return MembersSection.read(members, this, commands, service.has("attach"));
+        return MembersSection.read(
+                members, this, commands, service.has("attach") || service.has("compose"));
     }
 
     Map<String, Template> templates(Section section, String key) {

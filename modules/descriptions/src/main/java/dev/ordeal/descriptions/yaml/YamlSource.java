@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Membership;
+import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.SystemSource;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.nio.file.Path;
@@ -37,6 +38,9 @@ public final class YamlSource implements SystemSource {
         ForeignNodes nodes = description.attached;
         boolean changesMembers = description.leaders != null && description.leaders.changeMembers();
         ComposedServices composed = description.composed;
+        if (composed != null && changesMembers) {
+            return new ChangingImages(description, composed);
+        }
         if (composed != null) {
             return description.tellsLeader()
                     ? new LedImages(description, composed)
@@ -76,6 +80,38 @@ public final class YamlSource implements SystemSource {
     private static final class ChangingAttached extends AttachedSystem implements Membership {
         ChangingAttached(Description description, ForeignNodes nodes) {
             super(description, nodes);
+        }
+    }
+
+    /// The changes of the members are drawn among all services, so each of them must be a member.
+    private static final class ChangingImages extends ImageSystem implements Membership {
+        ChangingImages(Description description, ComposedServices composed) {
+            super(description, composed);
+        }
+
+        @Override
+        public Optional<String> whyNoRemoval() {
+            return super.whyNoRemoval().or(this::whyNotOnlyMembers);
+        }
+
+        @Override
+        public Optional<String> whyNoTransfer() {
+            return super.whyNoTransfer().or(this::whyNotOnlyMembers);
+        }
+
+        @Override
+        public Optional<String> whyNoDemotion() {
+            return super.whyNoDemotion().or(this::whyNotOnlyMembers);
+        }
+
+        private Optional<String> whyNotOnlyMembers() {
+            Services services = services(usualNodes());
+            return services.nodes().stream()
+                    .filter(node -> !services.clientNodes().contains(node))
+                    .findFirst()
+                    .map(node ->
+                            "in simulation, members can only change if all services are among compose.nodes, but %s is not: list it under compose.without"
+                                    .formatted(node));
         }
     }
 

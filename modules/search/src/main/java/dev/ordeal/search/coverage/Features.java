@@ -3,6 +3,7 @@ package dev.ordeal.search.coverage;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.reach.LeaderTransfers;
 import dev.ordeal.virtual.world.Event;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Scenario;
@@ -64,6 +65,7 @@ public final class Features {
                 > 1) {
             seen.add(Feature.NEW_LEADER, NO_TIME);
         }
+        seen.addTransfers(LeaderTransfers.in(history));
         outcome.trace()
                 .expected()
                 .forEach((what, happened) -> {
@@ -73,6 +75,17 @@ public final class Features {
                     }
                 });
         return seen.firstNanos;
+    }
+
+    /// Makes the search expect a transfer of leadership that works, once one has had a fair chance.
+    private void addTransfers(LeaderTransfers transfers) {
+        String expectation = "a transfer of leadership that changed the leader";
+        if (!transfers.undisturbed().isEmpty()) {
+            add(Feature.Kind.EXPECTED.of(expectation), NO_TIME);
+        }
+        if (transfers.hasAnyChangedLeader()) {
+            add(Feature.Kind.REACHED.of(expectation), NO_TIME);
+        }
     }
 
     private void addEvents(List<Event> events, Function<Event, String> kindOf) {

@@ -18,6 +18,8 @@ import java.util.Set;
 /// Draws the tries that test whether a bare majority serves. Drawn faults are far too short for that. These take one node after the other
 /// away until the others have served, which costs little unless they do not. So each absence follows the election or the restart that the
 /// previous one has caused, and some follow a restart of all nodes or a change of the members.
+///
+/// If the members can change, such a try ends with the [MemberTrials].
 record MajorityTries(Swarm swarm) {
     /// One try in so many is of this kind. Its index is never that of a try that [tests a size][StateSizes] or [a catch-up][CatchUpPlanner].
     private static final int INTERVAL = 16;
@@ -32,7 +34,7 @@ record MajorityTries(Swarm swarm) {
     /// The load before the first fault, and the most that a strike needs beside its elections.
     private static final long CALM_NANOS = 3 * SECOND;
 
-    private static final Set<String> ABSENT_KINDS = Set.of("kill", "power", "pause", "partition");
+    static final Set<String> ABSENT_KINDS = Set.of("kill", "power", "pause", "partition");
     private static final Set<String> SINGLE_NODES = Set.of("one", "leader", "follower");
     private static final Set<String> PARTIAL_SHAPES = Set.of("one-way", "bridge");
     private static final Set<String> REMOVALS = Set.of("remove-one", "remove-leader");
@@ -70,6 +72,9 @@ record MajorityTries(Swarm swarm) {
             }
             strikes.add(new Strike(0, CALM_NANOS, stallNanos, rng.oneOf(absences), rng.seed()));
         }
+        strikes.addAll(
+                new MemberTrials(space, nodes, electionNanos, 2 * stallNanos, rng)
+                        .draw(CALM_NANOS + MemberTrials.SPACING_NANOS));
         // The load ends after the last strike. This is only its limit, with room for one stall.
         long lengthNanos = stallNanos + (strikes.size() + 1) * (CALM_NANOS + 3 * electionNanos);
         Candidate load = swarm.drawCalm(nodes, lengthNanos, RATE, KEYS, rng);

@@ -7,6 +7,8 @@ import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.KillForGood;
+import dev.ordeal.nemesis.fault.Membership;
+import dev.ordeal.nemesis.fault.MembershipChange;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Takeover;
 import dev.ordeal.nemesis.fault.Trigger;
@@ -52,6 +54,10 @@ public record CatchUpStrikes(
         Rng rng = window.rng();
         List<NodeId> nodes = new ArrayList<>(window.spec().services().nodes());
         Collections.shuffle(nodes, rng.random());
+        List<Strike> ofDemotion = drawDemotionBySnapshot(nodes);
+        if (!ofDemotion.isEmpty()) {
+            return ofDemotion;
+        }
         List<Takeover.Absence> absences = times.absences(nodes);
         List<Fault> away = window.faultsOfOne(Weights.CATCH_UP_ABSENCES);
         List<Fault> emptying =
@@ -78,9 +84,12 @@ public record CatchUpStrikes(
         if (rng.percent(Weights.CATCH_UP_RESTART_PERCENT)) {
             drawRestart(laggard).ifPresent(strikes::add);
         }
+        Optional<Strike> change = returnsEmpty ? Optional.empty() : drawChangeOfMembers(laggard);
+        change.ifPresent(strikes::add);
         // Steps take their own time, so the members may still be changing at the end.
         boolean mayLose =
                 mayLoseNode
+                        && change.isEmpty()
                         && nodes.size() == 3
                         && (!returnsEmpty || ofLaggard.kind().equals("wipe"));
         if (mayLose && rng.percent(Weights.CATCH_UP_FOLLOWER_LOSS_PERCENT)) {
@@ -93,6 +102,62 @@ public record CatchUpStrikes(
                             && absence.from() == times.leads()
                             && rng.percent(Weights.CATCH_UP_LEADER_LOSS_PERCENT);
             strikes.add(isForGood ? lose(absence) : strikeFor(absence, rng.oneOf(away)));
+        }
+        return strikes;
+    }
+
+    /// Removes or demotes the laggard while it is away or catching up, and gives it its vote back before it is needed.
+    private Optional<Strike> drawChangeOfMembers(NodeId laggard) {
+        Rng rng = window.rng();
+        List<Membership> faults = MemberChanges.listRemovalsAndDemotions(window.spec().faults());
+        if (faults.isEmpty() || !rng.percent(Weights.CATCH_UP_MEMBER_CHANGE_PERCENT)) {
+            return Optional.empty();
+        }
+        long from = rng.between(0, (times.returns() + times.needed()) / 2);
+        long to = rng.between(Math.max(from + 1, times.returns()), times.needed());
+        return Optional.of(
+                MemberChanges.strikeAt(
+                        List.of(laggard),
+                        rng.oneOf(faults),
+                        window.fromNanos() + from,
+                        to - from,
+                        rng));
+    }
+
+    /// Draws a try in which the laggard is demoted while it is away, so that only a snapshot can tell it. Restarts of the leader then
+    /// cause elections, which the laggard must not win. It is not restarted itself, because it might read the members from its disk.
+    ///
+    /// @return empty if the search lacks the faults for that, or this is to be another kind of try
+    private List<Strike> drawDemotionBySnapshot(List<NodeId> nodes) {
+        Rng rng = window.rng();
+        Membership demotion = new Membership(MembershipChange.DEMOTE);
+        List<Fault> absences = window.faultsOfOne(List.of("partition", "pause"));
+        List<Fault> crashes =
+                window.faults(Weights.CRASHES, fault -> fault.variant().equals("leader"));
+        if (!window.spec().faults().contains(demotion)
+                || absences.isEmpty()
+                || crashes.isEmpty()
+                || !rng.percent(Weights.CATCH_UP_DEMOTION_PERCENT)) {
+            return List.of();
+        }
+        List<Strike> strikes = new ArrayList<>();
+        strikes.add(strikeAt(nodes.getFirst(), 0, times.returns(), rng.oneOf(absences)));
+        strikes.add(
+                MemberChanges.strikeAt(
+                        nodes.subList(0, 1),
+                        demotion,
+                        window.fromNanos() + Window.MILLI,
+                        times.end(),
+                        rng));
+        strikes.addAll(drawChores(nodes.subList(1, nodes.size())));
+        for (long at = times.needed(); at < times.end(); at += window.electionNanos()) {
+            strikes.add(
+                    new Strike(
+                            0,
+                            window.fromNanos() + at,
+                            Window.MILLI,
+                            rng.oneOf(crashes),
+                            rng.seed()));
         }
         return strikes;
     }

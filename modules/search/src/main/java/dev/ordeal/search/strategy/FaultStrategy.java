@@ -23,6 +23,7 @@ public interface FaultStrategy {
                     new LateDeliveries(),
                     new OutsideFailures(),
                     new DefinedSteps(),
+                    new MemberChanges(),
                     new QuickSuccession(Weights.QUICK_CRASH_PERCENT));
 
     /// How often it is drawn, beside the others.

@@ -159,6 +159,8 @@ public final class Weights {
     public static final int CATCH_UP_LATER_ATTEMPT_PERCENT = 50;
     public static final int CATCH_UP_RESTART_PERCENT = 40;
     public static final int CATCH_UP_EARLY_RESTART_PERCENT = 65;
+    public static final int CATCH_UP_MEMBER_CHANGE_PERCENT = 25;
+    public static final int CATCH_UP_DEMOTION_PERCENT = 35;
     public static final List<Integer> CATCH_UP_INTERRUPTION_COUNTS =
             List.of(0, 1, 1, 2, 2, 2, 3, 3);
     public static final List<String> CATCH_UP_ABSENCES =
@@ -168,6 +170,15 @@ public final class Weights {
 
     // DefinedSteps
     public static final int DEFINED_STEPS = 20;
+
+    // MemberChanges
+    public static final int MEMBER_CHANGES = 30;
+    public static final int MEMBER_AWAY_PERCENT = 50;
+    public static final int MEMBER_LEADER_IN_CHANGE_PERCENT = 30;
+    public static final int MEMBER_MAX_LATER_FAULTS = 4;
+    public static final int MEMBER_LATER_CRASH_PERCENT = 55;
+    public static final List<String> MEMBER_ABSENCES =
+            List.of("partition", "partition", "kill", "kill", "pause");
 
     // OutsideFailures
     public static final int OUTSIDE_FAILURES = 12;

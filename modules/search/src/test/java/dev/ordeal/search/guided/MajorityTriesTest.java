@@ -2,6 +2,7 @@ package dev.ordeal.search.guided;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.Specs;
@@ -46,11 +47,52 @@ final class MajorityTriesTest {
                 .allMatch(Scenario::endsFaultsAtFailover)
                 .allMatch(plan -> PlanJson.read(PlanJson.write(plan)).equals(plan));
         assertThat(plans.stream().flatMap(plan -> plan.strikes().stream()))
+                .filteredOn(strike -> strike.atNanos() == 3 * Window.SECOND)
                 .filteredOn(strike -> strike.durationNanos() > 60 * Window.SECOND)
                 .hasSize(50)
                 .extracting(Strike::fault)
                 .extracting(fault -> fault.text())
                 .contains("kill leader", "partition one")
                 .doesNotContain("kill all", "partition one-way");
+    }
+
+    @Test
+    void aSystemWithMembersThenGetsTransfersAndFewerVoters() {
+        Space space = newSpace("etcd", Set.of());
+
+        List<Strike> strikes =
+                new MajorityTries(new Swarm(space))
+                        .draw(space, 5, Window.SECOND, Rng.of(1, 1))
+                        .scenario()
+                        .strikes();
+
+        assertThat(strikes)
+                .filteredOn(strike -> strike.atNanos() > 3 * Window.SECOND)
+                .extracting(strike ->
+                        strike.atNanos() / Window.MILLI
+                                + " "
+                                + strike.fault().variant().replace("all", "leader"))
+                .containsExactly(
+                        "3200 transfer",
+                        "3400 one",
+                        "3401 transfer",
+                        "3600 remove-one",
+                        "3601 leader",
+                        "3601 leader",
+                        "3601 leader",
+                        "3601 leader",
+                        "3602 one",
+                        "3603 one",
+                        "3603 leader");
+    }
+
+    @Test
+    void membershipIsOnWhereASystemCanChangeItsMembers() {
+        assertThat(Tolerance.faults(Specs.ofRegisters("etcd", 3)))
+                .filteredOn(fault -> fault.kind().equals("membership"))
+                .extracting(Fault::variant)
+                .containsExactly("remove-one", "remove-leader", "transfer", "several");
+        assertThat(Tolerance.faults(Specs.ofRegisters("redis", 3)))
+                .noneMatch(fault -> fault.kind().equals("membership"));
     }
 }

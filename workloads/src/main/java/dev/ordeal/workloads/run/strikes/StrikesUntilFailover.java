@@ -8,9 +8,13 @@ import dev.ordeal.workloads.run.control.LoadTime;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 
 /// Runs the strikes of a plan that [ends its faults at the failover][dev.ordeal.nemesis.cluster.Timing#endsFaultsAtFailover]: one after
 /// the other, each until the other nodes have served for a moment. Its planned length is only a limit.
+///
+/// A strike *encloses* those that are planned to begin a moment after it, and before its end. It stays in force until these are over, and
+/// the other nodes have served again. Strikes with the same planned time follow one another.
 ///
 /// @param factory makes the [Strikes] for one strike, which is lifted when the future completes
 record StrikesUntilFailover(
@@ -26,29 +30,68 @@ record StrikesUntilFailover(
     /// The time in which the struck node rejoins.
     private static final long REST_NANOS = 1_500_000_000L;
 
+    /// An enclosed strike is planned to begin less than this after the one that encloses it.
+    private static final long MAX_ENCLOSED_DELAY_NANOS = 100_000_000L;
+
     /// Call it when the load begins. Completes after the rest that follows the last strike.
     CompletableFuture<Void> run(List<Strike> strikes) {
-        long originNanos = load.nanos();
-        CompletableFuture<Void> rested = completedFuture(null);
-        for (Strike strike : strikes) {
-            rested =
-                    rested.thenCompose(due -> runStrike(strike, originNanos))
-                            .thenCompose(lifted -> load.waitFor(REST_NANOS));
-        }
-        return rested;
+        return runInTurn(strikes, load.nanos());
     }
 
-    private CompletableFuture<Void> runStrike(Strike planned, long originNanos) {
+    private CompletableFuture<Void> runInTurn(List<Strike> strikes, long originNanos) {
+        if (strikes.isEmpty()) {
+            return completedFuture(null);
+        }
+        Strike first = strikes.getFirst();
+        List<Strike> later = strikes.subList(1, strikes.size());
+        List<Strike> enclosed = later.stream().takeWhile(next -> encloses(first, next)).toList();
+        List<Strike> following = later.subList(enclosed.size(), later.size());
+        return runStrike(first, enclosed, originNanos)
+                .thenCompose(lifted -> load.waitFor(REST_NANOS))
+                .thenCompose(rested -> runInTurn(following, originNanos));
+    }
+
+    private static boolean encloses(Strike outer, Strike inner) {
+        long delayNanos = inner.atNanos() - outer.atNanos();
+        return 0 < delayNanos
+                && delayNanos < Math.min(outer.durationNanos(), MAX_ENCLOSED_DELAY_NANOS);
+    }
+
+    private CompletableFuture<Void> runStrike(
+            Strike planned, List<Strike> enclosed, long originNanos) {
         Strike strike =
                 planned.beginningAt(Math.max(planned.atNanos(), load.nanos() - originNanos));
         CompletableFuture<Void> over = load.over().copy();
         Strikes running = factory.apply(strike, over);
         LoadTime ofStrike = new LoadTime(load.scheduler(), over);
-        var unused =
+        CompletableFuture<Void> served =
                 running.firstInForce
                         .thenCompose(inForce -> awaitFailover(ofStrike))
-                        .thenAccept(over::complete);
-        return running.run(answers, originNanos).thenRun(() -> over.complete(null));
+                        .thenCompose(failedOver ->
+                                enclosed.isEmpty()
+                                        ? completedFuture(null)
+                                        : runEnclosed(
+                                                enclosed,
+                                                () -> running.wasEffective(strike),
+                                                ofStrike,
+                                                originNanos));
+        var unused = served.thenAccept(over::complete);
+        return running.run(answers, originNanos)
+                .thenRun(() -> over.complete(null))
+                .thenCompose(
+                        lifted -> running.firstInForce.isDone() ? served : completedFuture(null));
+    }
+
+    /// Runs the enclosed strikes after a rest, and waits for service after them. They are left out if the enclosing strike has had no
+    /// effect, because they might then take a majority away.
+    private CompletableFuture<Void> runEnclosed(
+            List<Strike> strikes, BooleanSupplier isEffective, LoadTime time, long originNanos) {
+        return time.waitFor(REST_NANOS)
+                .thenCompose(rested ->
+                        time.isOver() || !isEffective.getAsBoolean()
+                                ? completedFuture(null)
+                                : runInTurn(strikes, originNanos)
+                                        .thenCompose(lifted -> awaitFailover(time)));
     }
 
     private CompletableFuture<Void> awaitFailover(LoadTime time) {
