@@ -35,6 +35,11 @@ public record LeaderTransfers(List<StrikeRecord> undisturbed) {
                         .toList());
     }
 
+    /// Whether transfers are among the variants of this entry of `--faults`.
+    static boolean areAmong(RequestedFault entry) {
+        return entry.includes(FAULT.kind(), FAULT.variants().getFirst());
+    }
+
     /// Whether a request was made for this strike. There is none if its target was elected before a leader could be asked.
     private static boolean isOf(StrikeRecord transfer, MemberRequest request) {
         return transfer.nodes().contains(request.node())

@@ -236,6 +236,7 @@ public final class Reach {
         // fail.
         LeaderTransfers.in(history)
                 .findGap()
+                .filter(gap -> goal.faults().stream().anyMatch(LeaderTransfers::areAmong))
                 .ifPresent(gap -> {
                     gaps.add(gap);
                     others.remove(LeaderTransfers.FAULT);
