@@ -22,6 +22,7 @@ import dev.ordeal.checker.linear.Decision;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.linear.Linearizability;
 import dev.ordeal.checker.linear.Linearizability.PartResult;
+import dev.ordeal.checker.linear.ModelAnomalies;
 import dev.ordeal.checker.linear.Part;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.linear.Verifier;
@@ -35,6 +36,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -51,6 +53,8 @@ public record LinearizableCheck(
         implements Check {
     public static final String PREFIX = "linearizable ";
     private static final int MAX_KEYS_LISTED = 1000;
+    private static final int MAX_KEYS_NAMED = 30;
+    private static final long NAMING_STEPS = 5_000_000;
 
     /// The number of steps of the longest order that the report shows, with the state after each.
     private static final int LAST_STEPS = 20;
@@ -83,6 +87,7 @@ public record LinearizableCheck(
         Duration time = Duration.ofMillis((System.nanoTime() - start) / 1_000_000);
         Budget explaining = bounds.startExplaining();
         Diagnoser diagnoser = new Diagnoser(history);
+        Iterator<Optional<String>> anomalies = nameAnomalies(parts, bounds).iterator();
         List<Witness> witnesses = new ArrayList<>();
         List<Evidence> named = new ArrayList<>();
         List<Evidence> unnamed = new ArrayList<>();
@@ -108,8 +113,12 @@ public record LinearizableCheck(
                             diagnoser.diagnose(
                                     model instanceof StepModel ? new int[0] : core, sentence);
                     String whole = diagnosis.sentence(part.key());
+                    String kind =
+                            anomalies.hasNext()
+                                    ? anomalies.next().orElse(diagnosis.kind())
+                                    : diagnosis.kind();
                     (diagnosis.happened().equals(sentence) ? unnamed : named)
-                            .add(new Evidence(diagnosis.kind(), whole, list(core)));
+                            .add(new Evidence(kind, whole, list(core)));
                     Decision.Progress way = Linearizability.furthest(model, part, explaining);
                     boolean ends = endsAt(part.part(), core, way.order());
                     furthest = furthest(history, model, way, ends, explaining.part());
@@ -148,6 +157,20 @@ public record LinearizableCheck(
                         model,
                         bounds)
                 : finding;
+    }
+
+    /// Names the first violated parts if the model is a user's step function, and none otherwise. The names become part of bug ids, so
+    /// their budget is in steps, which do not depend on how busy the machine is.
+    private List<Optional<String>> nameAnomalies(List<PartResult> parts, Bounds bounds) {
+        if (!(model instanceof StepModel) || bounds.explainTime().isZero()) {
+            return List.of();
+        }
+        List<PartResult> violated =
+                parts.stream()
+                        .filter(part -> part.decision() instanceof Decision.NotLinearizable)
+                        .limit(MAX_KEYS_NAMED)
+                        .toList();
+        return ModelAnomalies.name(violated, model, bounds.withSteps(NAMING_STEPS).start());
     }
 
     private static KeyResult result(

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param happened the events, with their operations and times
 public record Diagnosis(String kind, String happened) {
     /// Stored signatures have this kind. Sentences say "not linearizable".
-    static final String NO_ORDER = "no order";
+    public static final String NO_ORDER = "no order";
 
     public static final String TWO_HOLDERS = "two holders";
     public static final String STALE_READ = "stale read";

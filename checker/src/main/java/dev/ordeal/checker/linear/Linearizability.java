@@ -167,8 +167,7 @@ public final class Linearizability {
         return cause instanceof RuntimeException known ? known : new IllegalStateException(cause);
     }
 
-    private static PartResult decide(
-            Part part, Model<?> model, List<Engine> engines, Budget budget) {
+    static PartResult decide(Part part, Model<?> model, List<Engine> engines, Budget budget) {
         long start = System.nanoTime();
         List<String> unfit = new ArrayList<>();
         for (Engine engine : engines) {

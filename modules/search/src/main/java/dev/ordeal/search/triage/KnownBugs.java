@@ -1,6 +1,7 @@
 package dev.ordeal.search.triage;
 
 import dev.ordeal.checker.Evidence;
+import dev.ordeal.checker.diagnosis.Diagnosis;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.search.triage.migration.BugIdMigration;
@@ -66,8 +67,11 @@ public final class KnownBugs {
             idsOfUnshrunk.add(as.id());
         }
         BugId known = BugId.of(as);
-        boolean isLessSpecific =
+        boolean hasFinerSymptom =
                 found.evidence().map(Evidence::site).isPresent()
+                        || known.symptom().equals(Diagnosis.NO_ORDER);
+        boolean isLessSpecific =
+                hasFinerSymptom
                         ? !known.symptom().equals(found.bug().symptom())
                         : known.victims().isEmpty() && !found.bug().victims().isEmpty();
         if (isLessSpecific) {

@@ -2,6 +2,8 @@ package dev.ordeal.search.triage.migration;
 
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.data.LinearizableCheck;
+import dev.ordeal.checker.diagnosis.Diagnosis;
 import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
@@ -25,14 +27,25 @@ public final class BugIdMigration {
 
     /// Finds the symptoms that earlier releases named for this evidence, in ids whose other parts were today's.
     private static Stream<String> findRenamedSymptoms(Finding finding, Evidence evidence) {
-        return Stream.of(
-                        OldSites.withoutCaller(finding, evidence),
-                        OldSites.ofJsonLogLines(finding, evidence),
-                        OldSites.inPartitions(finding, evidence),
-                        OldSites.ofLastWords(evidence))
-                .flatMap(sites -> sites)
-                .filter(site -> !site.equals(evidence.site()))
-                .map(Symptoms::of);
+        Stream<String> ofSites =
+                Stream.of(
+                                OldSites.withoutCaller(finding, evidence),
+                                OldSites.ofJsonLogLines(finding, evidence),
+                                OldSites.inPartitions(finding, evidence),
+                                OldSites.ofLastWords(evidence))
+                        .flatMap(sites -> sites)
+                        .filter(site -> !site.equals(evidence.site()))
+                        .map(Symptoms::of);
+        return Stream.concat(ofSites, findUnnamedAnomaly(finding, evidence));
+    }
+
+    /// Up to 0.6.0, every violation of a user's step function had the same symptom. Only their sentences have this form.
+    private static Stream<String> findUnnamedAnomaly(Finding finding, Evidence evidence) {
+        boolean isOfStepFunction =
+                LinearizableCheck.isName(finding.check())
+                        && evidence.sentence()
+                                .matches("([^:]* is |\".*?\" is )?not linearizable: .*");
+        return isOfStepFunction ? Stream.of(Diagnosis.NO_ORDER) : Stream.empty();
     }
 
     /// Finds all symptoms that earlier releases named for this evidence. Up to `d66cbbef` they knew no sites, and used its kind, which
