@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.plan;
 
 import dev.ordeal.nemesis.system.RunPreferences;
-import dev.ordeal.virtual.world.World;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
@@ -45,7 +44,7 @@ public record RunRules(Judging judging, Waits waits, RunSettings settings, Probe
                         .filter(run -> run.cluster().isVirtual())
                         .flatMap(run -> KnownSystems.named(run.system()))
                         .flatMap(system -> RunPreferences.of(system).date())
-                        .orElse(World.DEFAULT_DATE);
+                        .orElse(RunSettings.DEFAULT.date());
         return with(settings.withDate(described));
     }
 

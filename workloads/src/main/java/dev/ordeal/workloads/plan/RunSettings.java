@@ -10,7 +10,8 @@ import java.time.LocalDate;
 /// @param retiresKeys whether the runner replaces the planned keys by fresh ones as they age
 /// @param valueBytes the length to which clients [pad][Padding] the values that they write; 0: they do not
 public record RunSettings(LocalDate date, boolean retiresKeys, int valueBytes) {
-    static final RunSettings DEFAULT = new RunSettings(World.DEFAULT_DATE, false, 0);
+    static final RunSettings DEFAULT =
+            new RunSettings(LocalDate.parse(World.DEFAULT_DATE), false, 0);
 
     public RunSettings {
         if (valueBytes != 0 && (valueBytes < Padding.MIN_BYTES || valueBytes > Padding.MAX_BYTES)) {

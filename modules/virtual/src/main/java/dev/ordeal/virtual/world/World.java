@@ -14,7 +14,9 @@ public final class World {
     public static final String TESTER = "world";
 
     /// No run takes its date from the real clock, because it must repeat on any day.
-    public static final LocalDate DEFAULT_DATE = LocalDate.of(2027, 1, 15);
+    ///
+    /// It is a text, which the compiler copies to its users: plans need it also where this library is missing.
+    public static final String DEFAULT_DATE = "2027-01-15";
 
     private static final long SYNC_NANOS = 1_000_000;
 
@@ -28,7 +30,7 @@ public final class World {
     private long idleSlackNanos;
 
     public World(long seed) {
-        this(seed, DEFAULT_DATE);
+        this(seed, LocalDate.parse(DEFAULT_DATE));
     }
 
     /// @param date the day on which the run starts
