@@ -1,12 +1,15 @@
 package dev.ordeal.junit;
 
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.Availability;
 import dev.ordeal.nemesis.system.ContainerImage;
+import dev.ordeal.nemesis.system.DataFiles;
+import dev.ordeal.nemesis.system.DescribedInJava;
+import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Launch;
-import dev.ordeal.nemesis.system.Leadership;
-import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.workload.JavaTest;
@@ -15,42 +18,41 @@ import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
 
 /// A [TestServer] as a system. The test supplies its client.
-class ServerSystem implements TestedSystem, ContainerImage {
+class ServerSystem implements TestedSystem, ContainerImage, Explorable, DataFiles, DescribedInJava {
     private static final int DEFAULT_NODES = 3;
 
-    private final TestServer server;
+    final TestServer server;
 
-    private ServerSystem(TestServer server) {
+    ServerSystem(TestServer server) {
         this.server = server;
     }
 
+    /// @throws IllegalArgumentException if a method of the server needs another that was not called
     static TestedSystem of(TestServer server) {
-        return server.leader == null
-                ? new ServerSystem(server)
-                : new WithLeader(server, server.leader);
+        if (server.learners != null && server.voters == null) {
+            throw new IllegalArgumentException("learners(…) needs members(…)");
+        }
+        if (server.leader != null) {
+            return new LedServerSystem(server, server.leader);
+        }
+        if (server.voters != null || server.transfer != null) {
+            throw new IllegalArgumentException(
+                    "members(…) and transferLeadership(…) need leader(…)");
+        }
+        return new ServerSystem(server);
     }
 
-    private static final class WithLeader extends ServerSystem implements Leadership {
-        private final TestServer.Question isLeader;
-
-        WithLeader(TestServer server, TestServer.Question isLeader) {
-            super(server);
-            this.isLeader = isLeader;
-        }
-
-        @Override
-        public NodeStatus status(Placement node, Duration timeout) throws IOException {
-            return NodeStatus.of(node.id(), ask(isLeader, node, timeout), 0, 0);
-        }
-    }
-
-    private static boolean ask(TestServer.Question question, Placement node, Duration timeout)
-            throws IOException {
+    /// Calls the test's code, and turns whatever that throws into an [IOException].
+    static <T> T call(Callable<T> code) throws IOException {
         try {
-            return question.ask(node, timeout);
+            return code.call();
         } catch (IOException e) {
             throw e;
         } catch (InterruptedException e) {
@@ -78,7 +80,61 @@ class ServerSystem implements TestedSystem, ContainerImage {
 
     @Override
     public Launch launch(Placement node) {
-        return server.launch.apply(node);
+        Launch launch = server.launch.apply(node);
+        for (Map.Entry<String, List<String>> setting : server.settings.entrySet()) {
+            String value = setting.getValue().getFirst();
+            launch =
+                    launch.replace("{setting:" + setting.getKey() + "}", value)
+                            .env(setting.getKey(), value);
+        }
+        return launch;
+    }
+
+    @Override
+    public SortedMap<String, List<String>> settings() {
+        return new TreeMap<>(server.settings);
+    }
+
+    @Override
+    public TestedSystem withSettings(Map<String, String> values) {
+        return of(server.choose(values));
+    }
+
+    @Override
+    public List<String> chores() {
+        return List.copyOf(server.chores.keySet());
+    }
+
+    @Override
+    public void doChore(String chore, Placement node, Duration timeout) throws IOException {
+        TestServer.Task task = server.chores.get(chore);
+        if (task == null) {
+            throw new IOException("there is no chore " + chore);
+        }
+        call(() -> {
+            task.run(node, timeout);
+            return true;
+        });
+    }
+
+    @Override
+    public Map<String, Boolean> tolerates() {
+        return server.tolerated;
+    }
+
+    @Override
+    public List<String> transferLines() {
+        return server.transferLines;
+    }
+
+    @Override
+    public List<String> dataFiles(NodeId node) {
+        return server.dataFiles;
+    }
+
+    @Override
+    public Failover failover() {
+        return server.failover;
     }
 
     @Override
@@ -88,9 +144,10 @@ class ServerSystem implements TestedSystem, ContainerImage {
 
     @Override
     public boolean ready(Placement node, Duration timeout) throws IOException {
-        return server.ready == null
+        TestServer.Question isReady = server.ready;
+        return isReady == null
                 ? node.accepts(CLIENT, timeout)
-                : ask(server.ready, node, timeout);
+                : call(() -> isReady.ask(node, timeout));
     }
 
     @Override
@@ -100,7 +157,8 @@ class ServerSystem implements TestedSystem, ContainerImage {
 
     @Override
     public Optional<Availability> availability(int nodes) {
-        return Optional.ofNullable(server.availability);
+        return Optional.ofNullable(server.availability)
+                .or(() -> TestedSystem.super.availability(nodes));
     }
 
     @Override

@@ -268,7 +268,7 @@ public final class OperationProgress {
     }
 
     private static String vanishedClient(String fault) {
-        return "A connection had vanished without a reset. If you accept what follows from that, write  tolerates: {\"%s\": false}"
+        return "A connection had vanished without a reset. If you accept what follows from that, write  tolerates: {\"%1$s\": false}; in Java, tolerates(\"%1$s\", false)"
                 .formatted(fault);
     }
 }

@@ -82,7 +82,7 @@ final class GapSentences {
         if (kind.mayBeUnsupported()) {
             return join(
                     problem,
-                    "if your system has no compare-and-set, add  lacks: [cas]  to its ordeal.yaml");
+                    "if your system has no compare-and-set, add  lacks: [cas]  to its ordeal.yaml; in Java, leave cas out of the client");
         }
         return join(kind.firstError().isEmpty() ? problem : problem + ": " + kind.firstError(), "");
     }
@@ -103,7 +103,7 @@ final class GapSentences {
                     join(
                             "%s, because there was no failover within %s s"
                                     .formatted(untested, Reach.FAILOVER_NANOS / 1_000_000_000L),
-                            "for a fixed leader, add  failover: false");
+                            "for a fixed leader, add  failover: false; in Java, failover(false)");
             case NO_SERVICE ->
                     join(
                             untested

@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /// The start of a node: its command, environment and files.
@@ -112,6 +113,21 @@ public record Launch(
 
     public Launch after(Set<NodeId> nodes) {
         return new Launch(command, environment, files, companions, new TreeSet<>(nodes), brought);
+    }
+
+    /// The same launch with a text replaced wherever it occurs: in the commands, the values of the variables, and the files.
+    public Launch replace(String text, String replacement) {
+        UnaryOperator<List<String>> inWords =
+                words -> words.stream().map(word -> word.replace(text, replacement)).toList();
+        SortedMap<String, String> variables = new TreeMap<>(environment);
+        SortedMap<String, String> contents = new TreeMap<>(files);
+        variables.replaceAll((name, value) -> value.replace(text, replacement));
+        contents.replaceAll((path, content) -> content.replace(text, replacement));
+        List<Companion> others =
+                companions.stream()
+                        .map(other -> new Companion(other.name, inWords.apply(other.command)))
+                        .toList();
+        return new Launch(inWords.apply(command), variables, contents, others, after, brought);
     }
 
     private static SortedMap<String, String> with(

@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.fault.KillForGood;
 import dev.ordeal.nemesis.fault.Takeover;
 import dev.ordeal.nemesis.fault.Target;
 import dev.ordeal.nemesis.system.Compaction;
+import dev.ordeal.nemesis.system.DescribedInJava;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -231,8 +232,17 @@ final class CatchUpPlanner {
         return settings;
     }
 
-    /// Says what would make the system transfer a snapshot.
+    /// Says what would make the system transfer a snapshot, and how to name the line of its log that shows one.
     String advise() {
+        return "%s. If there were some, name their line %s"
+                .formatted(
+                        adviseCompaction(),
+                        system instanceof DescribedInJava
+                                ? "with snapshotLines(…)"
+                                : "under log.transfers");
+    }
+
+    private String adviseCompaction() {
         Explorable explorable = Explorable.of(system);
         Optional<String> setting =
                 explorable.settings().keySet().stream()
@@ -248,6 +258,8 @@ final class CatchUpPlanner {
                                 "let the chore %s drop the entries that a snapshot covers, or add a setting for that"
                                         .formatted(name)))
                 .orElse(
-                        "add a setting that compacts the log early, as in  settings: {SNAPSHOT_ENTRIES: [10000, 20]},  or a chore that takes a snapshot");
+                        system instanceof DescribedInJava
+                                ? "give the TestServer a setting that compacts the log early, as in  setting(\"SNAPSHOT_ENTRIES\", 10000, 20),  or a chore(…) that takes a snapshot"
+                                : "add a setting that compacts the log early, as in  settings: {SNAPSHOT_ENTRIES: [10000, 20]},  or a chore that takes a snapshot");
     }
 }

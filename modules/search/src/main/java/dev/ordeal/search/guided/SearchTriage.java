@@ -5,6 +5,7 @@ import dev.ordeal.applicationchecks.serial.SerialCheck;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.system.DescribedInJava;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.search.serial.SerialLesson;
@@ -41,8 +42,6 @@ final class SearchTriage {
     private static final int MIN_SHRINKING_RUNS = 120;
     private static final int MAX_SHRINKING_RUNS = 500;
     private static final String NOT_REPEATED = "a violation was not repeated in a new process";
-    private static final String KEEPS_NOTHING_ON_DISK =
-            "note: the nodes write nothing to disk, so a restart loses their state. If you accept that, write  tolerates: {kill: false}. The search goes on without restarts";
 
     final SeenBugs seenBugs = new SeenBugs();
     boolean shrinks = true;
@@ -285,7 +284,11 @@ final class SearchTriage {
                 }
             }
             if (isFirst && isLossOfMemory) {
-                listener.note(KEEPS_NOTHING_ON_DISK);
+                listener.note(
+                        "note: the nodes write nothing to disk, so a restart loses their state. If you accept that, write  %s. The search goes on without restarts"
+                                .formatted(
+                                        DescribedInJava.formatTolerance(
+                                                planner.space().system(), "kill", false)));
             }
         }
 

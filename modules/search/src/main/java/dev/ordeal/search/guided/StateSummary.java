@@ -39,9 +39,7 @@ public record StateSummary(
         } else if (trafficTransfers > 0) {
             lines.add("Snapshot transfers: about %s, from the traffic".formatted(trafficTransfers));
         } else if (!advice.isEmpty()) {
-            lines.add(
-                    "Snapshot transfers: none seen. To cause one, %s. If there were some, name their line under log.transfers"
-                            .formatted(advice));
+            lines.add("Snapshot transfers: none seen. To cause one, %s".formatted(advice));
         }
         List<String> sizes = new ArrayList<>();
         if (!acceptedSizes.isEmpty()) {

@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.DataFiles;
+import dev.ordeal.nemesis.system.DescribedInJava;
 import dev.ordeal.nemesis.system.DurableFiles;
 import dev.ordeal.nemesis.system.ElectionTimeouts;
 import dev.ordeal.nemesis.system.Explorable;
@@ -20,8 +21,10 @@ import java.util.function.Function;
 /// Which controls a live cluster offers. They depend on the tested system and on what runs the nodes.
 record LiveControls(TestedSystem system, NodeHost host) {
     private static final String OR_SIMULATE = ", or simulate the cluster with --cluster sim";
+    private static final String OF_COMPOSE_FILES =
+            "list them under compose.data_files in ordeal.yaml";
     private static final String OR_REPEAT_DATAGRAMS =
-            ". To repeat the datagrams between them, write  tolerates: {\"network:duplicate\": true}";
+            ". To repeat the datagrams between them, write  ";
 
     /// Why a control is missing, and what to do instead; empty if it is there.
     Optional<String> whyMissing(Control control) {
@@ -44,7 +47,12 @@ record LiveControls(TestedSystem system, NodeHost host) {
             case REPEAT ->
                     lacking(RepeatedRequests.class, "promise to deduplicate repeated requests")
                             .map(why ->
-                                    host.messages().isPresent() ? why + OR_REPEAT_DATAGRAMS : why);
+                                    host.messages().isPresent()
+                                            ? why
+                                                    + OR_REPEAT_DATAGRAMS
+                                                    + DescribedInJava.formatTolerance(
+                                                            system, "network:duplicate", true)
+                                            : why);
             case POWER, FILL_DISK, SLOW_DISK ->
                     host.whyNoDisks().map(why -> why + ", so use kill" + OR_SIMULATE);
             case FAIL_SYNC ->
@@ -97,7 +105,9 @@ record LiveControls(TestedSystem system, NodeHost host) {
                 ? whyNot.apply(membership)
                 : lacking(
                         Membership.class,
-                        "have an API for it that Ordeal knows; in ordeal.yaml, describe it under members");
+                        system instanceof DescribedInJava
+                                ? "have an API for it that Ordeal knows; add leader(…) to its TestServer, and members(…) or transferLeadership(…)"
+                                : "have an API for it that Ordeal knows; in ordeal.yaml, describe it under members");
     }
 
     private Optional<String> whyNoRemoval(Membership membership) {
@@ -115,9 +125,13 @@ record LiveControls(TestedSystem system, NodeHost host) {
                 system.services(system.usualNodes()).nodes().stream()
                         .anyMatch(node -> !DataFiles.of(system, node).isEmpty());
         String remedy =
-                system instanceof Attached || system instanceof FromImages
-                        ? "list them under compose.data_files in ordeal.yaml"
-                        : "list them under data_files in ordeal.yaml, or implement DataFiles in its adapter";
+                switch (system) {
+                    case DescribedInJava ignored -> "add dataFiles(…) to its TestServer";
+                    case Attached ignored -> OF_COMPOSE_FILES;
+                    case FromImages ignored -> OF_COMPOSE_FILES;
+                    default ->
+                            "list them under data_files in ordeal.yaml, or implement DataFiles in its adapter";
+                };
         return namesFiles
                 ? Optional.empty()
                 : Optional.of(system.name() + " names no files that may be damaged: " + remedy);

@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.cluster.live;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.supervision.StatusReader;
+import dev.ordeal.nemesis.system.DescribedInJava;
 import dev.ordeal.nemesis.system.FaultStep;
 import dev.ordeal.nemesis.system.FaultStep.Role;
 import dev.ordeal.nemesis.system.Leadership;
@@ -94,7 +95,10 @@ final class StepRoles {
 
     NodeStatus awaitLeader(Duration limit) throws IOException {
         if (!(statuses.spec().system() instanceof Leadership)) {
-            throw new IOException("the description does not say who leads: add leader to it");
+            throw new IOException(
+                    statuses.spec().system() instanceof DescribedInJava
+                            ? "the TestServer does not say who leads: add leader(…) to it"
+                            : "the description does not say who leads: add leader to it");
         }
         long deadline = System.nanoTime() + limit.toNanos();
         while (true) {
