@@ -5,19 +5,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.ordeal.workloads.workload.JavaTest;
 import dev.ordeal.workloads.workload.TestProperties;
 import java.net.URLDecoder;
-import java.net.URLEncoder;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// The system properties that the build has given its tests, without those that tests and libraries set later.
 final class BuildProperties {
-
-    /// The variable that sets properties where `-D` does not reach the tests, as with Gradle. It has the form of a URL's query. A name
-    /// without a value takes that from its [own variable][TestProperties#variableOf].
-    static final String VARIABLE = "ORDEAL_PROPERTIES";
 
     /// The properties that steer Ordeal, the build tool or the IDE, and not the test.
     private static final Pattern OF_TOOLS =
@@ -25,6 +19,7 @@ final class BuildProperties {
                     """
                     (ordeal|failsafe|idea|jacoco|jacoco-agent|sonar|gpg|style|jansi|env|junit\\.platform)\\..* | skip(Tests|ITs) | .*\\.skip
                     | it\\.test | groups | excludedGroups | argLine | forkCount | reuseForks | trimStackTrace | failIfNoTests
+                    | logback\\.configurationFile | slf4j\\.internal\\.verbosity
                     """,
                     Pattern.COMMENTS);
 
@@ -44,26 +39,25 @@ final class BuildProperties {
         return TestProperties.of(atStart, JavaTest.projectDirectory());
     }
 
+    /// Returns them with the values of secrets.
+    static Map<String, String> getWithSecrets() {
+        return atStart;
+    }
+
     private static Map<String, String> read() {
-        decode(System.getenv().getOrDefault(VARIABLE, ""), System.getenv())
+        String query = System.getenv().getOrDefault(TestProperties.VARIABLE, "");
+        TestProperties.NONE
+                .with(decode(query, System.getenv()))
+                .valuesIn(JavaTest.projectDirectory())
                 .forEach(System::setProperty);
         return TestJvm.testProperties()
                 .filter(OF_TOOLS.asMatchPredicate().negate())
                 .collect(Collectors.toMap(name -> name, name -> System.getProperty(name, "")));
     }
 
-    /// Returns the value of [#VARIABLE] that sets these properties.
+    /// Returns the value of [TestProperties#VARIABLE] that sets these properties.
     static String encode(TestProperties properties) {
-        return Stream.concat(
-                        properties.valuesIn(JavaTest.projectDirectory()).entrySet().stream()
-                                .map(entry ->
-                                        escape(entry.getKey()) + "=" + escape(entry.getValue())),
-                        properties.secrets().stream().map(BuildProperties::escape))
-                .collect(Collectors.joining("&"));
-    }
-
-    private static String escape(String text) {
-        return URLEncoder.encode(text, UTF_8);
+        return properties.with(properties.valuesIn(JavaTest.projectDirectory())).formatAsQuery();
     }
 
     static Map<String, String> decode(String query, Map<String, String> environment) {

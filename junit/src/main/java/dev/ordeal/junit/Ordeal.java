@@ -31,6 +31,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.opentest4j.TestAbortedException;
 
 /// The parameter of a test with [OrdealTest]: the seed, recorded clients, and the checks at the end.
 public final class Ordeal {
@@ -75,10 +76,12 @@ public final class Ordeal {
     /// The instance of the test's class, after those of the classes in which it is nested.
     final List<Object> instances = new ArrayList<>();
 
-    /// The number of the run at which a [recall][TestRecall] leaves the test; 0: this is no recall.
-    private int recalledRun;
+    /// The method of a [recall][TestRecall] or a [listing][TestListing], and the run at which that leaves it; null: the test runs.
+    private @Nullable SystemName recalled;
 
-    private int startedRuns;
+    /// The test's calls of `run()` and `explore(…)` so far.
+    final List<WrittenRun> startedRuns = new ArrayList<>();
+
     private volatile boolean wasAskedForSeed;
     private int clients = 4;
     private Length length = Length.USUAL;
@@ -100,14 +103,26 @@ public final class Ordeal {
     }
 
     /// Creates the parameter of a test that is called only for the description of one of its runs.
-    static Ordeal forRecall(long seed, int run) {
-        Ordeal ordeal = new Ordeal(seed, null, null, /* alone= */ false);
-        ordeal.recalledRun = run;
+    static Ordeal forRecall(SystemName name) {
+        Ordeal ordeal =
+                new Ordeal(
+                        Objects.requireNonNullElse(name.seed(), 1L),
+                        null,
+                        null,
+                        /* alone= */ false);
+        ordeal.recalled = name;
         return ordeal;
     }
 
     boolean isRecall() {
-        return recalledRun > 0;
+        return recalled != null;
+    }
+
+    /// Ends a test that is only being listed, where it would make calls or inject faults without a plan.
+    private void abortIfListed() {
+        if (recalled != null && recalled.run() == TestListing.ALL_RUNS) {
+            throw new TestAbortedException("the test is only listed");
+        }
     }
 
     /// Returns the absolute path of a file of the project, such as `target/server.jar`. Use it in the commands of nodes, and instead
@@ -228,22 +243,25 @@ public final class Ordeal {
     /// @param budget of a search; null: one run
     void start(SystemOrdeal test, @Nullable Duration budget) {
         test.hasRun = true;
-        startedRuns++;
         test.parts.fingerprints = TestFingerprints.ofRun(test, instances, folder);
-        if (isRecall()) {
-            if (startedRuns == recalledRun) {
+        Class<?> testClass = instances.getLast().getClass();
+        SystemName name =
+                new SystemName(
+                        testClass.getName(),
+                        recalled != null
+                                ? recalled.method()
+                                : Objects.requireNonNull(invocation).method().getName(),
+                        startedRuns.size() + 1,
+                        wasAskedForSeed ? seed : null);
+        test.parts.written = new WrittenRun(test, name, testClass, budget != null);
+        startedRuns.add(test.parts.written);
+        if (recalled != null) {
+            if (name.run() == recalled.run()) {
                 throw new TestRecall.Reached(test);
             }
             return;
         }
-        TestInvocation called = Objects.requireNonNull(invocation);
-        SystemName name =
-                new SystemName(
-                        called.testClass().getName(),
-                        called.method().getName(),
-                        startedRuns,
-                        wasAskedForSeed ? seed : null);
-        new SystemStart(test, name, called, seed, folder())
+        new SystemStart(test, name, Objects.requireNonNull(invocation), seed, folder())
                 .execute(plan, budget)
                 .ifPresent(outcomes::add);
     }
@@ -270,6 +288,7 @@ public final class Ordeal {
     }
 
     private Chaos begin(TestedSystem system, Function<EventLoop, LiveCluster> nodes) {
+        abortIfListed();
         if (chaos != null) {
             throw new IllegalStateException(
                     "a test has one cluster: name all its nodes and faults in one call");
@@ -339,6 +358,7 @@ public final class Ordeal {
     ///
     /// @throws Exception that a step threw outside a recorded call, because the test is wrong
     public void run(Step step) throws Exception {
+        abortIfListed();
         if (chaos != null) {
             chaos.clients.noteStarted(clients);
         }

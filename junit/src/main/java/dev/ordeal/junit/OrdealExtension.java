@@ -9,6 +9,7 @@ import dev.ordeal.results.publish.Publication;
 import dev.ordeal.search.regression.RegressionFile;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.session.JudgedRun;
+import dev.ordeal.workloads.workload.ListedTest;
 import dev.ordeal.workloads.workload.TestProperties;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
@@ -56,6 +57,10 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         VirtualInvocation inVirtualTime = VirtualInvocation.due;
         if (inVirtualTime != null) {
             return Stream.of(inVirtualTime);
+        }
+        Optional<String> listing = findSetting(context, ListedTest.PROPERTY);
+        if (listing.isPresent()) {
+            return Stream.of(new TestListing(context, Path.of(listing.get())));
         }
         Method method = context.getRequiredTestMethod();
         OrdealTest test = method.getAnnotation(OrdealTest.class);
@@ -256,8 +261,24 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
             if (lacksCalls && !(verdict instanceof Verdict.Violated)) {
                 requireAnythingThrown(reply.thrown());
             }
+            if (verdict instanceof Verdict.Valid) {
+                announceValid(context, SystemOutcome.summarize(judged), page);
+            }
             String files = "history:   %s%nreport:    %s%n".formatted(file, page);
             decide(context, verdict, judged.text().strip(), files);
+        }
+
+        /// Says what a valid run or search has tested, in the build's log and in the report of the test.
+        ///
+        /// @param report null if there is none, as after a retest
+        private void announceValid(
+                ExtensionContext context, String summary, @Nullable Path report) {
+            String text =
+                    report == null
+                            ? summary
+                            : "%s%nreport: %s".formatted(summary, report.toAbsolutePath());
+            context.publishReportEntry(name, text);
+            BuildLog.print("%s, %s: %s".formatted(invocation.seeds().test(), name, text));
         }
 
         private void requireAnything() {
@@ -283,8 +304,8 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
                     Comparator.comparing(
                             outcome -> !(outcome.verdict() instanceof Verdict.Violated)));
             for (SystemOutcome outcome : outcomes) {
-                if (outcome.run() == null && outcome.verdict() instanceof Verdict.Valid) {
-                    context.publishReportEntry(name, outcome.text());
+                if (outcome.verdict() instanceof Verdict.Valid) {
+                    announceValid(context, outcome.summarize(), outcome.report());
                 }
                 decide(context, outcome.verdict(), outcome.text(), listFiles(outcome));
             }
@@ -293,7 +314,11 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         /// Returns the lines of a failure with its report, and with the commands that replay and keep it.
         private String listFiles(SystemOutcome outcome) {
             if (outcome.judged() == null || outcome.run() == null) {
-                return "files:     %s%n".formatted(ordeal.folder());
+                String report =
+                        outcome.report() == null
+                                ? ""
+                                : "report:    %s%n".formatted(outcome.report());
+                return report + "files:     %s%n".formatted(ordeal.folder());
             }
             RerunCommand replay =
                     Objects.requireNonNull(ordeal.invocation).replayCommand(outcome.run().plan());

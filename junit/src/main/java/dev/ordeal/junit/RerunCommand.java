@@ -38,9 +38,7 @@ record RerunCommand(
 
     /// Formats it for the build tool that runs this JVM.
     String format() {
-        return System.getProperty("org.gradle.test.worker") == null
-                ? formatForMaven()
-                : formatForGradle(findGradle());
+        return TestJvm.isOfGradle() ? formatForGradle(findGradle()) : formatForMaven();
     }
 
     String formatForMaven() {
@@ -65,7 +63,7 @@ record RerunCommand(
         settings.forEach(
                 (name, value) -> words.add(TestProperties.variableOf(name) + "=" + quoted(value)));
         if (!properties.equals(TestProperties.NONE)) {
-            words.add(BuildProperties.VARIABLE + "=" + quoted(BuildProperties.encode(properties)));
+            words.add(TestProperties.VARIABLE + "=" + quoted(BuildProperties.encode(properties)));
         }
         words.addAll(
                 List.of(

@@ -17,6 +17,7 @@ import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.ProbePlanner;
+import dev.ordeal.workloads.plan.RunChoices;
 import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunFootprint;
 import dev.ordeal.workloads.plan.RunPlan;
@@ -71,23 +72,49 @@ final class RunOptions {
                 cluster, system instanceof Attached ? ClusterKind.ATTACH : RunDefaults.CLUSTER);
     }
 
-    /// Chooses the options that the user has not set, so that the user's model can check the run. Without the shortcuts of the built-in models, the
-    /// check takes time exponential in the number of concurrent calls on one state, and a search would draw fifty clients for one key.
+    /// The options that the test has set. The faults include its own, but are null if it has only those.
+    RunChoices choices() {
+        return new RunChoices(
+                faults == null ? null : requestedFaults(),
+                pace,
+                nodes,
+                time,
+                clients,
+                rate,
+                keys,
+                timeout);
+    }
+
+    /// The defaults in which a test's run differs from that of a command.
+    RunChoices defaultsOfRun() {
+        return new RunChoices(requestedFaults(), null, null, DEFAULT_TIME, null, null, null, null);
+    }
+
+    /// Sets the options that the user has left open so that the model can check the run.
     void fitTo(Model<?> model, TestedSystem system) {
         // Retiring a key needs to know what an empty one answers, which only the model does.
         hasFixedKeys = true;
+        RunChoices fitted = fit(choices(), model, system);
+        keys = fitted.keys();
+        clients = fitted.clients();
+    }
+
+    /// Adds numbers of keys and clients that a user's model can check, unless they are chosen. Without the shortcuts of the built-in
+    /// models, the check takes time exponential in the number of concurrent calls on one state, and a search would draw fifty clients
+    /// for one key.
+    static RunChoices fit(RunChoices chosen, Model<?> model, TestedSystem system) {
         if (Models.isBuiltIn(model)) {
-            return;
+            return chosen;
         }
-        keys = Objects.requireNonNullElse(keys, RunDefaults.KEYS);
-        int nodeCount = Objects.requireNonNullElse(nodes, system.usualNodes());
-        int states = model.byKey() ? keys : 1;
-        clients =
-                Objects.requireNonNullElse(
-                        clients,
-                        Math.max(
-                                2 * nodeCount,
-                                Math.min(MAX_CLIENTS_OF_OWN_MODEL, CLIENTS_PER_STATE * states)));
+        int keyCount = Objects.requireNonNullElse(chosen.keys(), RunDefaults.KEYS);
+        int nodeCount = Objects.requireNonNullElse(chosen.nodes(), system.usualNodes());
+        int states = model.byKey() ? keyCount : 1;
+        int clientCount =
+                Math.max(
+                        2 * nodeCount,
+                        Math.min(MAX_CLIENTS_OF_OWN_MODEL, CLIENTS_PER_STATE * states));
+        return chosen.orElse(
+                new RunChoices(null, null, null, null, clientCount, null, keyCount, null));
     }
 
     private String requestedFaults() {

@@ -30,6 +30,10 @@ record SystemName(String testClass, String method, int run, @Nullable Long seed)
                 : Optional.empty();
     }
 
+    SystemName withSeed(@Nullable Long other) {
+        return new SystemName(testClass, method, run, other);
+    }
+
     boolean hasSameMethod(SystemName other) {
         return testClass.equals(other.testClass) && method.equals(other.method);
     }

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// finds its files with [Ordeal#projectFile]. A test that comes out differently there is refused.
 public final class SystemOrdeal {
     private static final String TESTCONTAINERS = "testcontainers";
+    private static final Duration DEFAULT_RETESTING = Duration.ofSeconds(5);
 
     private final Ordeal ordeal;
     final BaseSystem base;
@@ -50,6 +51,7 @@ public final class SystemOrdeal {
     /// Null: a run is not shrunk, and a search takes its default.
     @Nullable Duration shrinking;
 
+    Duration retesting = DEFAULT_RETESTING;
     boolean keeps;
     boolean hasRun;
 
@@ -268,6 +270,16 @@ public final class SystemOrdeal {
         return this;
     }
 
+    /// Limits the time for each [kept][#keep] violation; by default 5 s. Its plan is always replayed, and variants of it follow until this
+    /// time is over. If those tries have tested too little for a verdict, it goes on until they have.
+    public SystemOrdeal retest(Duration time) {
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("a retest needs a time of 0 or more, not " + time);
+        }
+        retesting = time;
+        return this;
+    }
+
     /// Stores the system's own name and its planted bug in the plan, so that the command line can replay it.
     SystemOrdeal builtIn(@Nullable String plantedBug) {
         isBuiltIn = true;
@@ -303,7 +315,18 @@ public final class SystemOrdeal {
 
     /// Returns the system with all that the test adds to it.
     TestedSystem createSystem() {
-        TestedSystem system = base.create(parts.client != null);
-        return SystemOverlay.apply(system, parts);
+        return SystemOverlay.apply(createBaseSystem(), parts);
+    }
+
+    /// Returns the system without what the test adds to it.
+    TestedSystem createBaseSystem() {
+        return base.create(parts.client != null);
+    }
+
+    /// Whether the first run on such a cluster closes the test's instance of a system, or leaves its data in the test's own nodes.
+    boolean isSingleUse(ClusterKind kind) {
+        return kind.isRealTime()
+                && base instanceof BaseSystem.Instance(TestedSystem system)
+                && (system instanceof AutoCloseable || system instanceof OwnNodes);
     }
 }

@@ -9,6 +9,7 @@ import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.RepeatedRequests;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.workloads.plan.WrittenTest;
 import dev.ordeal.workloads.workload.JavaTest;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
@@ -17,6 +18,7 @@ import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +39,11 @@ record SystemOverlay(TestedSystem system, TestParts parts) implements Invocation
     static TestedSystem apply(TestedSystem system, TestParts parts) {
         Set<Class<?>> facets =
                 new LinkedHashSet<>(
-                        List.of(TestedSystem.class, JavaTest.class, DefinesFaults.class));
+                        List.of(
+                                TestedSystem.class,
+                                JavaTest.class,
+                                WrittenTest.class,
+                                DefinesFaults.class));
         addFacets(system.getClass(), facets);
         if (parts.client != null) {
             FACETS_OF_CLIENT.forEach(facets::remove);
@@ -76,6 +82,9 @@ record SystemOverlay(TestedSystem system, TestParts parts) implements Invocation
         }
         if (method.getDeclaringClass() == JavaTest.class) {
             return call(parts, method, arguments);
+        }
+        if (method.getDeclaringClass() == WrittenTest.class) {
+            return call(Objects.requireNonNull(parts.written), method, arguments);
         }
         if (method.equals(TestedSystem.class.getMethod("claims"))) {
             return parts.adjustClaims(system.claims());

@@ -3,6 +3,7 @@ package dev.ordeal.junit;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.guided.Exploration;
 import dev.ordeal.search.guided.Journal;
 import dev.ordeal.search.guided.SearchSummary;
@@ -63,9 +64,11 @@ record SystemRun(Path results, SessionOptions sessions) {
 
     /// Tells whether the bug of a kept finding is still there.
     ///
+    /// @param time after which no further variant of its plan is tried
     /// @param isSingleUse whether the system can run only once
-    SystemOutcome retest(Regression finding, boolean isSingleUse) throws InterruptedException {
-        Retest retest = new Retest(results, new Cancellation());
+    SystemOutcome retest(Regression finding, Duration time, boolean isSingleUse)
+            throws InterruptedException {
+        Retest retest = new Retest(results, new Cancellation()).endingEarlyAfter(time);
         Retest.Result result = (isSingleUse ? retest.atMost(1) : retest).run(finding);
         return result.finding()
                 .map(found ->
@@ -116,7 +119,8 @@ record SystemRun(Path results, SessionOptions sessions) {
                             isValid,
                             (isValid ? "VALID: " : "UNDECIDED: ")
                                     + SystemOutcome.toSafeLine(summary.sentence()))
-                    .withNotes(notes);
+                    .withNotes(notes)
+                    .reportedIn(SearchPage.file(directory));
         }
         Confirmed found = findings.getLast();
         // The note that announces a violation repeats its sentence.

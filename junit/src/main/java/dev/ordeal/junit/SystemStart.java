@@ -55,7 +55,7 @@ final class SystemStart {
         if (invocation.cluster() != null) {
             test.cluster(invocation.cluster());
         }
-        this.system = test.base.create(test.parts.client != null);
+        this.system = test.createBaseSystem();
         if (test.parts.model != null) {
             test.options.fitTo(test.parts.model, system);
         }
@@ -97,7 +97,7 @@ final class SystemStart {
 
     private SystemOutcome run() throws InterruptedException {
         requireCluster(test.options.clusterFor(system), name);
-        if (test.shrinking != null && isSingleUse(test.options.clusterFor(system))) {
+        if (test.shrinking != null && test.isSingleUse(test.options.clusterFor(system))) {
             throw new IllegalArgumentException(
                     "shrinking needs new nodes for each run, but this system can run only once: let Ordeal start its nodes, or leave out shrink(…)");
         }
@@ -155,7 +155,8 @@ final class SystemStart {
         }
         Regression finding = read(file);
         Scenario plan = finding.plan();
-        SystemOutcome outcome = runs.retest(finding, isSingleUse(plan.spec().cluster()));
+        SystemOutcome outcome =
+                runs.retest(finding, test.retesting, test.isSingleUse(plan.spec().cluster()));
         return Optional.of(doubtWithoutProperties(outcome, file));
     }
 
@@ -220,13 +221,6 @@ final class SystemStart {
                 invocation.requireCallableInSimulation();
             }
         }
-    }
-
-    /// Whether the first run on such a cluster closes the test's instance, or leaves its data in the test's own nodes.
-    private boolean isSingleUse(ClusterKind kind) {
-        return kind.isRealTime()
-                && test.base instanceof BaseSystem.Instance
-                && (system instanceof AutoCloseable || system instanceof OwnNodes);
     }
 
     private SystemOutcome keepIfWanted(SystemOutcome outcome) {

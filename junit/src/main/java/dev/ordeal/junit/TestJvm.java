@@ -33,6 +33,11 @@ final class TestJvm {
 
     private TestJvm() {}
 
+    /// Whether Gradle has started this JVM.
+    static boolean isOfGradle() {
+        return System.getProperty("org.gradle.test.worker") != null;
+    }
+
     /// Returns the user's system properties as options, in a fixed order.
     static List<String> propertyOptions() {
         return userProperties().map(TestJvm::toOption).toList();

@@ -55,6 +55,9 @@ final class TestParts implements JavaTest {
     /// Taken when the test starts its run.
     Map<String, String> fingerprints = Map.of();
 
+    /// Null until the test starts its run.
+    @Nullable WrittenRun written;
+
     /// Plans compare their workloads, so it is created once.
     private @Nullable Workload drawnWorkload;
 
@@ -233,6 +236,11 @@ final class TestParts implements JavaTest {
         if (!holds) {
             throw new IllegalArgumentException(otherwise);
         }
+    }
+
+    @Override
+    public Optional<Model<?>> testModel() {
+        return Optional.ofNullable(model);
     }
 
     @Override

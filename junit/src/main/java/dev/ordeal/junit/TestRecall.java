@@ -4,16 +4,19 @@ import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN
 
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.workloads.workload.JavaTest;
+import dev.ordeal.workloads.workload.ListedTest;
+import dev.ordeal.workloads.workload.TestSelector;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Disabled;
+import org.junit.jupiter.api.Nested;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -36,7 +39,7 @@ final class TestRecall {
 
     private TestRecall(SystemName name) {
         this.name = name;
-        this.ordeal = Ordeal.forRecall(Objects.requireNonNullElse(name.seed(), 1L), name.run());
+        this.ordeal = Ordeal.forRecall(name);
     }
 
     /// Calls the test method again, stops it where it starts the run that the name identifies, and returns that run's description.
@@ -63,6 +66,47 @@ final class TestRecall {
         }
         throw new InvalidSystemException(
                 name + " ended without starting that run when it was called in another process");
+    }
+
+    /// Calls the test methods that a selector names, without starting their runs.
+    ///
+    /// @throws InvalidSystemException if their class is missing
+    static List<ListedTest> list(TestSelector selector) {
+        Class<?> type =
+                ReflectionSupport.tryToLoadClass(selector.className())
+                        .getOrThrow(missing ->
+                                new InvalidSystemException(
+                                        "there is no class " + selector.className()));
+        return findTests(type)
+                .filter(test -> selector.selects(test.toString()))
+                .flatMap(test -> new TestRecall(test).listRuns().stream())
+                .toList();
+    }
+
+    /// Finds the tests of a class and of its nested ones, except those that are disabled.
+    private static Stream<SystemName> findTests(Class<?> type) {
+        if (AnnotationSupport.isAnnotated(type, Disabled.class)) {
+            return Stream.empty();
+        }
+        return Stream.concat(
+                findMethods(type, OrdealTest.class)
+                        .filter(method -> !AnnotationSupport.isAnnotated(method, Disabled.class))
+                        .filter(method -> !method.getAnnotation(OrdealTest.class).repeatable())
+                        .map(method -> TestListing.nameAllRuns(type, method)),
+                ReflectionSupport.findNestedClasses(
+                                type, nested -> AnnotationSupport.isAnnotated(nested, Nested.class))
+                        .stream()
+                        .flatMap(TestRecall::findTests));
+    }
+
+    private List<ListedTest> listRuns() {
+        Throwable failure = null;
+        try {
+            callTest();
+        } catch (Exception | AssertionError | LinkageError e) {
+            failure = e;
+        }
+        return TestListing.describe(name, ordeal, failure, null);
     }
 
     private static void requireSameTest(SystemName name, SystemOrdeal test) {

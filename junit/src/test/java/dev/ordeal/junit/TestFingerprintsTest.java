@@ -99,7 +99,9 @@ final class TestFingerprintsTest {
     @Test
     void aTemporaryDirectoryDiffersIfTheServerCanReadIt() {
         User user = new User();
-        SystemOrdeal test = user.describeWithTemporary(Ordeal.forRecall(1, 1));
+        SystemOrdeal test =
+                user.describeWithTemporary(
+                        Ordeal.forRecall(new SystemName("User", "describe", 1, null)));
         Map<String, String> without = TestFingerprints.ofRun(test, List.of(user), null);
         user.temporary = Path.of("/tmp/junit");
 

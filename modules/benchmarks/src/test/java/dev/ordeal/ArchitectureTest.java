@@ -514,6 +514,9 @@ final class ArchitectureTest {
                 .doNotHaveFullyQualifiedName("dev.ordeal.junit.VirtualTest")
                 .and()
                 .doNotHaveFullyQualifiedName("dev.ordeal.junit.Repeatable")
+                // This tells a build what its tests have tested.
+                .and()
+                .doNotHaveFullyQualifiedName("dev.ordeal.junit.BuildLog")
                 // These carry out runs in a JVM of their own, whose output is read.
                 .and()
                 .doNotHaveFullyQualifiedName("dev.ordeal.workloads.execute.InsideRun")

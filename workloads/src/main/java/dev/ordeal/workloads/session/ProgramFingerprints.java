@@ -5,6 +5,7 @@ import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.WrittenTest;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -53,11 +54,12 @@ public record ProgramFingerprints(Map<String, String> parts, Map<String, String>
                 .with(spec, files.stream().map(Path::toString).toList());
     }
 
-    /// Empty for a system without a description.
+    /// Returns the fingerprint of a system's description, or of the Java test that describes it; empty if it has neither.
     public static String ofDescription(RunSpec spec) {
         return RunOrigin.descriptionOf(spec)
                 .map(Path::toFile)
                 .flatMap(Fingerprints::ofFile)
+                .or(() -> WrittenTest.named(spec.system()).map(WrittenTest::computeChecksum))
                 .orElse("");
     }
 

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.workload;
 
 import dev.ordeal.checker.Check;
+import dev.ordeal.checker.model.Model;
 import dev.ordeal.nemesis.docker.ContainerLauncher;
 import dev.ordeal.nemesis.system.Systems;
 import java.nio.file.Path;
@@ -45,6 +46,9 @@ public interface JavaTest {
 
     /// The workload of the test; empty if it uses a registered one.
     Optional<Workload> testWorkload();
+
+    /// The test's model; empty if it has none.
+    Optional<Model<?>> testModel();
 
     /// The check with the test's model, which replaces the workload's checks of the data; empty if it has none.
     Optional<Check> modelCheck();

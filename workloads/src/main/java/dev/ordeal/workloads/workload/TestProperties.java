@@ -1,6 +1,8 @@
 package dev.ordeal.workloads.workload;
 
 import dev.ordeal.results.record.Secrets;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -9,6 +11,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The system properties with which a build ran a [JavaTest], as records and regression files store them.
@@ -17,6 +20,10 @@ import java.util.stream.Stream;
 /// @param secrets the names of those whose values are left out
 public record TestProperties(SortedMap<String, String> values, SortedSet<String> secrets) {
     public static final TestProperties NONE = new TestProperties(new TreeMap<>(), new TreeSet<>());
+
+    /// The variable that sets properties where `-D` does not reach the tests, as with Gradle. It has the form of a URL's query. A name
+    /// without a value takes that from its [own variable][#variableOf].
+    public static final String VARIABLE = "ORDEAL_PROPERTIES";
 
     private static final String PROJECT = "{project}";
 
@@ -59,6 +66,28 @@ public record TestProperties(SortedMap<String, String> values, SortedSet<String>
         SortedMap<String, String> resolved = new TreeMap<>(values);
         resolved.replaceAll((name, value) -> value.replace(PROJECT + "/", project + "/"));
         return resolved;
+    }
+
+    /// Returns these properties with further ones, which replace those of the same names.
+    public TestProperties with(Map<String, String> overrides) {
+        TestProperties changed = new TestProperties(values, secrets);
+        changed.values.putAll(overrides);
+        changed.secrets.removeAll(overrides.keySet());
+        return changed;
+    }
+
+    /// Formats these properties as the value of [#VARIABLE].
+    public String formatAsQuery() {
+        return Stream.concat(
+                        values.entrySet().stream()
+                                .map(entry ->
+                                        escape(entry.getKey()) + "=" + escape(entry.getValue())),
+                        secrets.stream().map(TestProperties::escape))
+                .collect(Collectors.joining("&"));
+    }
+
+    private static String escape(String text) {
+        return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
     /// Returns the names of those that are not set in this JVM.

@@ -9,7 +9,10 @@ import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.cli.terminal.Output;
+import dev.ordeal.cli.terminal.ProjectTests;
+import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.search.regression.RegressionFile;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
@@ -22,8 +25,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -56,6 +61,41 @@ public record Rejudging(int judged, int left, List<Difference> differences) {
             inputs.removeIf(it -> !it.run());
             inputs.removeIf(it -> !Files.exists(new RunDirectory(it.path()).verdict()));
         }
+        Map<String, List<Input>> byTest =
+                inputs.stream()
+                        .collect(
+                                Collectors.groupingBy(
+                                        Rejudging::findTest, TreeMap::new, Collectors.toList()));
+        int judged = 0;
+        List<Difference> differences = new ArrayList<>();
+        for (Map.Entry<String, List<Input>> group : byTest.entrySet()) {
+            loadChecksOf(group.getKey(), err);
+            Rejudging ofGroup = judge(group.getValue(), err);
+            judged += ofGroup.judged;
+            differences.addAll(ofGroup.differences);
+            if (ofGroup.left > 0) {
+                break;
+            }
+        }
+        return new Rejudging(judged, inputs.size() - judged, differences);
+    }
+
+    /// Returns the name of the Java test that has made a run; empty for a run of another system.
+    private static String findTest(Input run) {
+        Path plan = new RunDirectory(run.path()).plan();
+        return RegressionFile.isOfJavaTest(plan) ? RegressionFile.readSystem(plan) : "";
+    }
+
+    /// Loads a Java test, whose model and checks judge its runs. If that fails, those checks are undecided.
+    private static void loadChecksOf(String test, PrintWriter err) {
+        try {
+            ProjectTests.load(test);
+        } catch (WrongArgument e) {
+            err.println("warning: " + e.getMessage());
+        }
+    }
+
+    private static Rejudging judge(List<Input> inputs, PrintWriter err) {
         Function<Input, Optional<List<Difference>>> judge = it -> Optional.of(differences(it));
         boolean watched = Output.isErrorTerminal();
         try (var batch = new Batch<>(inputs, judge, it -> Optional.empty(), err, watched)) {

@@ -5,6 +5,7 @@ import dev.ordeal.cli.night.Bisection.Tested;
 import dev.ordeal.cli.run.Plans;
 import dev.ordeal.cli.run.RetestOptions;
 import dev.ordeal.cli.run.Revisions;
+import dev.ordeal.cli.run.StoredTests;
 import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.cli.terminal.ResultsOption;
@@ -126,6 +127,7 @@ public final class BisectCommand extends OrdealCommand {
                                             .orElseGet(() -> Objects.requireNonNull(path)))
                             .toAbsolutePath()
                             .normalize();
+            StoredTests.prepare(file);
             Regression stored = Plans.finding(file, UnaryOperator.identity());
             Regression finding =
                     ofNight.map(seen -> stored.expecting(BugId.of(seen.signature())))

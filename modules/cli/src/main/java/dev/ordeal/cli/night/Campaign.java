@@ -3,9 +3,11 @@ package dev.ordeal.cli.night;
 import dev.ordeal.cli.run.ExploreCommand;
 import dev.ordeal.cli.run.Plans;
 import dev.ordeal.cli.run.RunCommand;
+import dev.ordeal.cli.run.StoredTests;
 import dev.ordeal.cli.terminal.Choices;
 import dev.ordeal.cli.terminal.CommandSource;
 import dev.ordeal.cli.terminal.Durations;
+import dev.ordeal.cli.terminal.ProjectTests;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.search.regression.RegressionFile;
@@ -13,12 +15,14 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.run.control.RunException;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.sim.Draw;
+import dev.ordeal.workloads.workload.JavaTest;
 import dev.ordeal.workloads.workload.Workload;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -52,6 +56,8 @@ record Campaign(
         SIM,
         RUN,
         EXPLORE,
+        /// Classes or methods of Java tests. Before a night begins, [TestCampaigns] makes a campaign of runs or searches of each.
+        TEST,
         /// Folders or files with plans whose runs must be valid.
         PLANS,
         /// The scoreboard of planted bugs, on a kind of cluster.
@@ -65,7 +71,7 @@ record Campaign(
 
         boolean drawsSeeds() {
             return switch (this) {
-                case SIM, RUN, EXPLORE -> true;
+                case SIM, RUN, EXPLORE, TEST -> true;
                 case PLANS, SCOREBOARD, BOARD -> false;
             };
         }
@@ -76,6 +82,9 @@ record Campaign(
                 case SIM -> OF_SEEDS.contains(option);
                 case EXPLORE -> !ExploreCommand.OF_EXTENT.contains("--" + option);
                 case RUN -> !RunCommand.OF_SEEDS.contains("--" + option);
+                case TEST ->
+                        !option.equals("system")
+                                && (RUN.allowsOption(option) || EXPLORE.allowsOption(option));
                 case SCOREBOARD, BOARD -> true;
                 case PLANS -> false;
             };
@@ -94,7 +103,9 @@ record Campaign(
         if (kind != Kind.PLANS) {
             requireOptions(ordeal.getSubcommands().get(kind.command()));
         }
+        ProjectTests.unload();
         try {
+            requireOneModule();
             switch (kind) {
                 case SIM -> {
                     new Choices.PlantedBugs().require("bug", bug());
@@ -109,6 +120,8 @@ record Campaign(
                     }
                 }
                 case EXPLORE -> combinations().forEach(arguments -> explore(arguments).space(1));
+                case TEST ->
+                        throw new IllegalStateException("the tests of " + name + " are not listed");
                 case PLANS -> requirePlans();
                 case SCOREBOARD, BOARD -> {
                     BugSearch unused = search(Path.of(""), ordeal.getOut());
@@ -139,12 +152,30 @@ record Campaign(
         }
     }
 
+    /// Refuses Java tests of several modules. The runs of a campaign overlap, and this JVM has the properties of only one module.
+    private void requireOneModule() {
+        List<String> systems = options.getOrDefault("system", List.of());
+        if (systems.size() > 1 && !options.containsKey("plugins")) {
+            Set<Path> modules = new HashSet<>();
+            for (String system : systems.stream().filter(ProjectTests::needsBuild).toList()) {
+                ProjectTests.load(system);
+                modules.add(JavaTest.projectDirectory());
+            }
+            WrongArgument.when(
+                    modules.size() > 1,
+                    "its systems are tests of several modules: list them under the key test");
+        }
+    }
+
     private void requirePlans() {
         for (String subject : subjects) {
             List<Path> plans = Plans.in(Path.of(subject));
             String problem = "the directory %s has no plan (no .json file)";
             WrongArgument.when(plans.isEmpty(), problem, subject);
-            plans.forEach(RegressionFile::read);
+            for (Path plan : plans) {
+                StoredTests.prepare(plan);
+                RegressionFile.read(plan);
+            }
         }
     }
 

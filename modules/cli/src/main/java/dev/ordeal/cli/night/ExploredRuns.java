@@ -2,6 +2,7 @@ package dev.ordeal.cli.night;
 
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.cli.run.ExploreCommand;
+import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Sightings;
@@ -23,7 +24,6 @@ import dev.ordeal.workloads.session.EnvironmentFailures;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.NextSteps;
-import dev.ordeal.workloads.session.Program;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -44,8 +44,10 @@ record ExploredRuns(
         PrintWriter out) {
     void search(Turn turn) throws InterruptedException {
         List<List<String>> combinations = turn.campaign().combinations();
+        ExploreCommand first = Campaign.explore(combinations.getFirst());
+        first.loadTest();
         if (turn.finishedRuns() == 0) {
-            replayEarlier(turn, Campaign.explore(combinations.getFirst()));
+            replayEarlier(turn, first);
         }
         // The ledger counts searches, so an interrupted night begins one again.
         while (turn.finishedRuns() < combinations.size() && !turn.isStopped()) {
@@ -97,7 +99,8 @@ record ExploredRuns(
         ExploreCommand command = Campaign.explore(arguments);
         long seed = turn.seeds().firstFresh();
         String typed =
-                Program.command(Stream.concat(Stream.of("explore"), arguments.stream()).toList())
+                PluginsOption.formatCommand(
+                                Stream.concat(Stream.of("explore"), arguments.stream()).toList())
                         + " --keep-going --seed "
                         + seed;
         Exploration.Listener listener =

@@ -2,6 +2,7 @@ package dev.ordeal.cli.night;
 
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.cli.terminal.ProjectTests;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Sightings;
@@ -183,7 +184,10 @@ final class NightRun {
 
     private void carryOut(Turn turn, NightEnvironment environment)
             throws IOException, InterruptedException {
+        // A campaign of a Java test loads its own module.
+        ProjectTests.unload();
         switch (turn.campaign().kind()) {
+            case TEST -> throw new IllegalStateException("the tests of a campaign are not listed");
             case SIM -> new SimulatedRuns(violations, triage).search(turn);
             case PLANS ->
                     new StoredPlans(violations, triage, results, out)

@@ -36,6 +36,7 @@ import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -127,7 +128,8 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
             }
             return judgeAgain().exitCode().number();
         }
-        Suite suite = suite(file);
+        TestCampaigns tests = new TestCampaigns(commandLine().getParent());
+        Suite suite = suite(file, tests);
         Path folder = results.folder();
         Cancellation stop = new Cancellation();
         NightWrites writes = new NightWrites(suite.budget(), stop, out());
@@ -140,7 +142,12 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
                 return judged.exitCode().number();
             }
             String text = TextFiles.decode(DescriptionFiles.read(file));
-            NightReport report = carryOut(suite, text, judged, writes, stop);
+            List<String> notes =
+                    Stream.concat(
+                                    judged.differences().stream().map(Object::toString),
+                                    tests.notes().stream())
+                            .toList();
+            NightReport report = carryOut(suite, text, notes, writes, stop);
             Night night = report.night();
             writeUnlessDiskIsFull(() -> writeShard(night, text));
             report.print(out());
@@ -217,9 +224,9 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
         return judged;
     }
 
-    private Suite suite(Path path) throws IOException {
+    private Suite suite(Path path, TestCampaigns tests) throws IOException {
         WrongArgument.when(!Files.isReadable(path), "there is no suite %s", path);
-        Suite suite = WrongArgument.ifRefused(() -> Suite.read(path));
+        Suite suite = tests.expand(WrongArgument.ifRefused(() -> Suite.read(path)));
         for (Campaign campaign : suite.campaigns()) {
             campaign.requireValid(commandLine().getParent(), results.folder());
         }
@@ -227,7 +234,7 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
     }
 
     private NightReport carryOut(
-            Suite suite, String text, Rejudging judged, NightWrites writes, Cancellation stop)
+            Suite suite, String text, List<String> notes, NightWrites writes, Cancellation stop)
             throws IOException, InterruptedException {
         Nights nights = new Nights(results.folder());
         LocalDate day = date == null ? LocalDate.now(ZoneId.systemDefault()) : date;
@@ -240,7 +247,6 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
         String name = begun.night().night();
         long done = begun.done().values().stream().mapToLong(Long::longValue).sum();
         String goesOn = " was interrupted, and resumes after " + Plural.of(done, "run");
-        List<String> notes = judged.differences().stream().map(Object::toString).toList();
         NightRun run =
                 new NightRun(
                         writes.shorten(suite),

@@ -6,6 +6,7 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.cli.results.FaultTotals;
 import dev.ordeal.cli.run.RunCommand;
+import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.InvalidSystemException;
@@ -28,7 +29,6 @@ import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.OldSystems;
-import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.sim.Coverage;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -193,7 +193,8 @@ final class RecordedRuns {
     }
 
     private static String command(List<String> arguments) {
-        return Program.command(Stream.concat(Stream.of("run"), arguments.stream()).toList());
+        return PluginsOption.formatCommand(
+                Stream.concat(Stream.of("run"), arguments.stream()).toList());
     }
 
     private boolean isBroken(List<String> combination) {

@@ -2,12 +2,12 @@ package dev.ordeal.cli.night;
 
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.cli.run.StoredTests;
+import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.search.regression.Regression;
 import dev.ordeal.search.regression.RegressionFile;
 import dev.ordeal.search.regression.Retest;
 import dev.ordeal.search.triage.Violation;
-import dev.ordeal.workloads.session.Program;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,8 +26,9 @@ record StoredPlans(Violations violations, NightTriage triage, Path results, Prin
         }
         turn.campaign()
                 .subjects()
-                .forEach(
-                        path -> turn.tested().addCommand(Program.command("retest", Path.of(path))));
+                .forEach(path ->
+                        turn.tested()
+                                .addCommand(PluginsOption.formatCommand("retest", Path.of(path))));
         while (turn.hasRunsLeft() && turn.finishedRuns() < files.size()) {
             Path file = files.get((int) turn.finishedRuns());
             double seconds =
@@ -71,9 +72,13 @@ record StoredPlans(Violations violations, NightTriage triage, Path results, Prin
                             turn.campaign(),
                             signature,
                             violation.sentence(),
-                            Program.command("retest", file),
+                            PluginsOption.formatCommand("retest", file),
                             List.of());
-                    violations.addRun(signature, violation, Program.command("retest", file), null);
+                    violations.addRun(
+                            signature,
+                            violation,
+                            PluginsOption.formatCommand("retest", file),
+                            null);
                     turn.saveBugs();
                     triage.keepIfSmaller(turn, signature, found);
                     triage.keepWorstSymptom(turn, signature, violation, found.judged());

@@ -64,8 +64,12 @@ record Suite(
             throw new IllegalArgumentException(
                     "--shard needs a suite with a campaign of explore, run or sim");
         }
+        return with(part);
+    }
+
+    Suite with(List<Campaign> others) {
         return new Suite(
-                name, budget, failsOnUnlisted, goneAfter, undecidedPercent, keep, known, part);
+                name, budget, failsOnUnlisted, goneAfter, undecidedPercent, keep, known, others);
     }
 
     Suite within(Duration other) {

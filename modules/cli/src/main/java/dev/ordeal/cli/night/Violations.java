@@ -3,6 +3,7 @@ package dev.ordeal.cli.night;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Severity;
 import dev.ordeal.cli.run.Plans;
+import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.night.Sightings;
@@ -21,7 +22,6 @@ import dev.ordeal.search.triage.Violation;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
-import dev.ordeal.workloads.session.Program;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -194,7 +194,7 @@ final class Violations {
         PrivateFolders.createIn(results, Objects.requireNonNull(file.getParent()));
         Plans.write(plan, file);
         return new Sightings.Smallest(
-                name, repeats, story, Program.command("replay", file), report);
+                name, repeats, story, PluginsOption.formatCommand("replay", file), report);
     }
 
     /// Whether this symptom may give a bug its title, and no run has been kept for it or for one as severe.

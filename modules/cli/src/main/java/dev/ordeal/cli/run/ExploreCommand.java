@@ -6,6 +6,7 @@ import dev.ordeal.cli.terminal.Durations;
 import dev.ordeal.cli.terminal.Interrupt;
 import dev.ordeal.cli.terminal.MasterOption;
 import dev.ordeal.cli.terminal.OrdealCommand;
+import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.cli.terminal.ShardOption;
 import dev.ordeal.cli.terminal.SystemOptions;
 import dev.ordeal.cli.terminal.WrongArgument;
@@ -21,10 +22,10 @@ import dev.ordeal.search.guided.Space;
 import dev.ordeal.search.triage.KnownBugs;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.WrittenTest;
 import dev.ordeal.workloads.session.EnvironmentFailures;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.NextSteps;
-import dev.ordeal.workloads.session.Program;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -176,13 +177,16 @@ public final class ExploreCommand extends OrdealCommand {
             return ExitCode.VALID.number();
         }
         KnownBugs known = new KnownBugs(knownIds);
-        String repeat = Program.command(typed(Set.of("--seed", "--resume"))) + " --seed " + chosen;
+        String repeat =
+                PluginsOption.formatCommand(typed(Set.of("--seed", "--resume")))
+                        + " --seed "
+                        + chosen;
         NextStep resume =
                 new NextStep(
                         "to resume",
                         "%s --seed %s --resume"
                                 .formatted(
-                                        Program.command(
+                                        PluginsOption.formatCommand(
                                                 typed(Set.of("--seed", "--resume", "--tries"))),
                                         chosen));
         SearchSummary summary;
@@ -195,7 +199,8 @@ public final class ExploreCommand extends OrdealCommand {
             if (takesClassOfPlan) {
                 exploration.withoutShrinking();
             }
-            messages.println(Program.command(typed(Set.of("--seed"))) + " --seed " + chosen);
+            messages.println(
+                    PluginsOption.formatCommand(typed(Set.of("--seed"))) + " --seed " + chosen);
             messages.println(
                     "search report: " + SearchPage.file(journalDirectory(space, record.results())));
             record.announceSystem(space.base());
@@ -238,7 +243,14 @@ public final class ExploreCommand extends OrdealCommand {
                 Space.isApplication(space.base())
                         ? Math.clamp(ofSearch.toSeconds() / 2, 30, 600)
                         : Math.clamp(ofSearch.toSeconds() / 4, 30, 120);
-        return shrink == null ? Duration.ofSeconds(seconds) : shrink;
+        return Optional.ofNullable(shrink)
+                .or(() -> WrittenTest.named(space.base().system()).flatMap(WrittenTest::shrinking))
+                .orElse(Duration.ofSeconds(seconds));
+    }
+
+    /// Lets this thread read the plans of the system, if that is a Java test of the working directory's build.
+    public void loadTest() {
+        narrowing.loadTest();
     }
 
     /// Parses the arguments of `ordeal explore`, without running that command.

@@ -10,11 +10,9 @@ import dev.ordeal.search.triage.BugId;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.session.RunOrigin;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -99,17 +97,8 @@ public final class KeepCommand extends OrdealCommand {
                             "it has %s operations; for a smaller file, first run: %s%n",
                             operations, Program.command("shrink", run));
         }
-        out().println("to test it: " + formatRetest(file));
+        out().println("to test it: " + PluginsOption.formatCommand("retest", file));
         return 0;
-    }
-
-    /// A regression file does not name its plugins, such as the class path of a Java test.
-    private static String formatRetest(Path file) {
-        List<String> plugins = RunOrigin.loadedPlugins().stream().map(Path::toString).toList();
-        return plugins.isEmpty()
-                ? Program.command("retest", file)
-                : Program.command(
-                        "retest", file, "--plugins", String.join(File.pathSeparator, plugins));
     }
 
     /// Without the run's own description, that of the current directory stands in. A retest of another project would always pass.

@@ -5,6 +5,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.cli.terminal.BinaryOutput;
 import dev.ordeal.cli.terminal.Clusters;
 import dev.ordeal.cli.terminal.OrdealCommand;
+import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.cli.terminal.RunPath;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.nemesis.cluster.Cluster;
@@ -164,7 +165,7 @@ public final class ReplayCommand extends OrdealCommand {
                 record.messages().println(ANOTHER_RUN);
             }
         }
-        String repeat = Program.command("replay", Plans.file(plan)) + onCluster + disk.typed();
+        String repeat = formatCommand("replay", Plans.file(plan)) + onCluster + disk.typed();
         WrongArgument.when(
                 at != null && debug == null && exec == null,
                 "--at is for --debug 5005 or --exec NODE");
@@ -224,7 +225,14 @@ public final class ReplayCommand extends OrdealCommand {
         return Optional.of(
                 comparison.map(sentence -> sentence + ". One").orElse("one")
                         + " replay without a violation proves little, because another program or release of Ordeal runs a plan differently. To test a fix: "
-                        + Program.command("retest", stored));
+                        + formatCommand("retest", stored));
+    }
+
+    /// Formats a command for the replayed plan. A plan without a record does not name its plugins, so the command does.
+    private String formatCommand(String name, Path path) {
+        return Plans.runOf(plan).isPresent()
+                ? Program.command(name, path)
+                : PluginsOption.formatCommand(name, path);
     }
 
     private static Scenario on(ClusterKind kind, Scenario recorded) {

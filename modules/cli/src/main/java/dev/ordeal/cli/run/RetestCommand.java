@@ -77,6 +77,8 @@ public final class RetestCommand extends OrdealCommand {
         try (handler) {
             for (Map.Entry<Path, Regression> finding : findings.entrySet()) {
                 out().println("retesting " + finding.getKey());
+                // The findings may be those of Java tests in different modules.
+                StoredTests.prepare(Plans.file(finding.getKey()));
                 Retest.Result result =
                         options.retest(finding.getValue(), results.folder(), cancellation, out());
                 result.finding()

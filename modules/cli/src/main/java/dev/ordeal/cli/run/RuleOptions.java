@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.WrittenTest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -61,8 +62,12 @@ final class RuleOptions {
                         .withStartTimeout(
                                 Objects.requireNonNullElse(
                                         startTimeout, stored.waits().startTimeout()));
+        List<String> ofTest =
+                WrittenTest.named(spec.system())
+                        .map(WrittenTest::allowedFailures)
+                        .orElse(List.of());
         try {
-            return rules.allowing(allowed);
+            return rules.allowing(ofTest).allowing(allowed);
         } catch (IllegalArgumentException e) {
             throw new WrongArgument("--allow: " + e.getMessage(), e);
         }

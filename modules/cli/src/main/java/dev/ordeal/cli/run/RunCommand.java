@@ -1,10 +1,13 @@
 package dev.ordeal.cli.run;
 
+import static java.util.Objects.requireNonNullElse;
+
 import dev.ordeal.cli.terminal.Choices;
 import dev.ordeal.cli.terminal.Clusters;
 import dev.ordeal.cli.terminal.Durations;
 import dev.ordeal.cli.terminal.MasterOption;
 import dev.ordeal.cli.terminal.OrdealCommand;
+import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.cli.terminal.ShardOption;
 import dev.ordeal.cli.terminal.SystemOptions;
 import dev.ordeal.cli.terminal.WrongArgument;
@@ -32,6 +35,7 @@ import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.LoadVariant;
 import dev.ordeal.workloads.plan.ProbePlanner;
+import dev.ordeal.workloads.plan.RunChoices;
 import dev.ordeal.workloads.plan.RunDefaults;
 import dev.ordeal.workloads.plan.RunFootprint;
 import dev.ordeal.workloads.plan.RunPlan;
@@ -41,9 +45,9 @@ import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.plan.SpareClients;
 import dev.ordeal.workloads.plan.SystemSpec;
+import dev.ordeal.workloads.plan.WrittenTest;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.LiveClusters;
-import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.session.RunLimit;
 import dev.ordeal.workloads.session.RunLimit.Origin;
 import dev.ordeal.workloads.sim.Simulation;
@@ -115,6 +119,7 @@ public final class RunCommand extends OrdealCommand {
                 "watch: write to keys, and watch them; watchers must see the writes in order",
                 "list-append, rw-register: transactions, checked against the isolation level that the system claims",
                 "operations, tests: the requests or test commands in your ordeal.yaml",
+                "custom: the own operations of a Java test",
                 "If the system does not support a workload, the error lists the ones it does."
             })
     private String workload;
@@ -124,7 +129,7 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "NAME",
             completionCandidates = Choices.SystemNames.class,
             description =
-                    "The system to test: your ordeal.yaml (see ordeal init), or a name from ordeal systems. Default: ./ordeal.yaml for the workloads operations and tests, otherwise ordeal-raft, the built-in Raft service.")
+                    "The system to test: your ordeal.yaml (see ordeal init), a name from ordeal systems, or a Java test as test:CLASS#METHOD, whose options replace the defaults. Default: ./ordeal.yaml for the workloads operations and tests, otherwise ordeal-raft, the built-in Raft service.")
     private @Nullable String system;
 
     @Option(
@@ -388,7 +393,7 @@ public final class RunCommand extends OrdealCommand {
         String claim = record.rules.addTo(RunRules.DEFAULT, spec).judging().claim();
         RunLimit.of(results)
                 .findRefusal(
-                        new RunFootprint(spec, claim, fixedKeys, hasLongValues),
+                        new RunFootprint(spec, claim, keepsKeys(spec), hasLongValues),
                         drawsLoad ? Origin.COMMAND_LINE_WITH_DRAWN_LOAD : Origin.COMMAND_LINE)
                 .ifPresent(refusal -> {
                     throw new WrongArgument(refusal);
@@ -398,7 +403,8 @@ public final class RunCommand extends OrdealCommand {
     /// Plans the operations, strikes and probes of a run.
     public Scenario scenario(RunSpec spec) {
         Conditions calm = Conditions.calm(buildTuning(spec));
-        FaultPace faultPace = faultPace(pace);
+        RunChoices choices = listChoices(spec.system());
+        FaultPace faultPace = requireNonNullElse(choices.pace(), FaultPace.USUAL);
         Scenario scenario =
                 load.equals(PLAIN)
                         ? Scenario.of(spec, calm)
@@ -407,7 +413,7 @@ public final class RunCommand extends OrdealCommand {
         WrongArgument.when(
                 !pace.isEmpty() && !spec.faults().isEmpty() && scenario.plan().strikes().isEmpty(),
                 "no fault of --pace fits into --time: use a longer time, or shorter faults");
-        if (!commandLine().getParseResult().hasMatchedOption("--clients")) {
+        if (choices.clients() == null) {
             scenario = SpareClients.addedTo(scenario);
         }
         scenario = record.rules.addTo(scenario);
@@ -416,12 +422,15 @@ public final class RunCommand extends OrdealCommand {
                     scenario.withRules(
                             scenario.rules().withValueBytes(ValueSize.parse(valueSize, spec)));
         }
-        if (!fixedKeys) {
+        boolean keepsKeys = keepsKeys(spec);
+        if (!keepsKeys) {
             scenario = scenario.retiringKeysIfLong();
         }
         scenario =
-                new ProbePlanner(Goals.requesting(faults, scenario))
-                        .addProbes(faultPace, fixedKeys);
+                new ProbePlanner(
+                                Goals.requesting(
+                                        requireNonNullElse(choices.faults(), faults), scenario))
+                        .addProbes(faultPace, keepsKeys);
         return disk.applyTo(scenario.withDisk(DiskKind.drawn(spec.seed())));
     }
 
@@ -432,13 +441,34 @@ public final class RunCommand extends OrdealCommand {
     }
 
     public boolean leavesRateOpen() {
-        return !commandLine().getParseResult().hasMatchedOption("--rate");
+        return listChoices(requireNonNullElse(system, RunSpec.DEFAULT_SYSTEM)).rate() == null;
+    }
+
+    private boolean keepsKeys(RunSpec spec) {
+        return fixedKeys
+                || WrittenTest.named(spec.system()).filter(WrittenTest::hasFixedKeys).isPresent();
+    }
+
+    /// Returns the options that the user has typed. For a Java test, it adds those that the test has set.
+    private RunChoices listChoices(String systemName) {
+        RunChoices typed =
+                new RunChoices(
+                        ifTyped("--faults", faults),
+                        pace.isEmpty() ? null : faultPace(pace),
+                        nodes,
+                        ifTyped("--time", time),
+                        ifTyped("--clients", clients),
+                        ifTyped("--rate", rate),
+                        ifTyped("--keys", keys),
+                        ifTyped("--timeout", timeout));
+        return WrittenTest.named(systemName).map(test -> test.completeForRun(typed)).orElse(typed);
+    }
+
+    private <T> @Nullable T ifTyped(String option, T value) {
+        return commandLine().getParseResult().hasMatchedOption(option) ? value : null;
     }
 
     static FaultPace faultPace(String pace) {
-        if (pace.isEmpty()) {
-            return FaultPace.USUAL;
-        }
         try {
             Stream<String> words = Stream.of(pace.split(",", 2));
             List<Duration> durations = words.map(new Durations()::convert).toList();
@@ -464,6 +494,9 @@ public final class RunCommand extends OrdealCommand {
     }
 
     static ClusterKind defaultCluster(TestedSystem tested) {
+        if (tested instanceof WrittenTest test) {
+            return test.chosenCluster();
+        }
         Optional<String> described = RunPreferences.of(tested).cluster();
         if (described.isPresent()) {
             return Clusters.kind(described.get(), ClusterKind.values());
@@ -480,7 +513,7 @@ public final class RunCommand extends OrdealCommand {
     }
 
     /// Returns the kind of cluster that `--cluster` names, or chooses one if the option is missing or `auto`.
-    private ClusterKind chooseCluster(String systemName, TestedSystem tested) {
+    private ClusterKind chooseCluster(String systemName, TestedSystem tested, String requested) {
         if (!commandLine().getParseResult().hasMatchedOption("--cluster")) {
             return upgrade.isGiven() && tested.inVirtualTime() instanceof FromImages
                     ? ClusterKind.VIRTUAL
@@ -493,7 +526,7 @@ public final class RunCommand extends OrdealCommand {
             return Clusters.kind(cluster, ClusterKind.values());
         }
         Supplier<TestedSystem> system = () -> Systems.named(systemName).orElseThrow();
-        return LiveClusters.best(system, Faults.parse(faults, tested));
+        return LiveClusters.best(system, Faults.parse(requested, tested));
     }
 
     /// Returns those of the faults that this kind of cluster can inject into the system.
@@ -519,52 +552,65 @@ public final class RunCommand extends OrdealCommand {
     }
 
     RunSpec spec(long chosenSeed) {
-        Workload chosenWorkload = Choices.workload(workload);
         WrongArgument.when(
                 mode != null && reads != null, "--reads %s is a mode: leave out --mode", reads);
         // The default way of reading is not a mode.
         String chosen = reads == null || reads.equals("linearizable") ? mode : reads + "-reads";
         String named = system == null ? SystemDefault.forWorkload(workload) : system;
         String inVersion = version == null ? named : named + Systems.VERSION + version;
-        String systemName = chosen == null ? inVersion : inVersion + Systems.MODE + chosen;
+        String systemName =
+                SystemDefault.nameForSeed(
+                        chosen == null ? inVersion : inVersion + Systems.MODE + chosen, chosenSeed);
+        Workload chosenWorkload = Choices.workload(workload, systemName);
         TestedSystem tested = Choices.system(systemName);
         new Choices.PlantedBugs().require("bug", bug);
         new Choices(() -> List.of(DRAWN, PLAIN)).requireFor("--load", load);
         Map<String, String> options = systemOptions.chosen(tested);
         return WrongArgument.ifRefused(() -> {
-            ClusterKind kind = chooseCluster(systemName, tested);
+            RunChoices choices = listChoices(systemName);
+            String requested = requireNonNullElse(choices.faults(), faults);
+            ClusterKind kind = chooseCluster(systemName, tested, requested);
             TestedSystem running = kind.running(tested);
+            Integer chosenNodes = choices.nodes();
             Services services =
                     running.services(
-                            nodes == null
+                            chosenNodes == null
                                     ? running.usualNodes()
-                                    : Math.clamp(nodes, 1, Services.MOST_NODES));
+                                    : Math.clamp(chosenNodes, 1, Services.MOST_NODES));
             List<Fault> own = Faults.ownOf(running);
             List<Fault> possible =
                     filterSupported(
-                            kind, systemName, Faults.parse(faults, fault -> true, services, own));
+                            kind,
+                            systemName,
+                            Faults.parse(requested, fault -> true, services, own));
             RunSpec calm =
                     new RunSpec(
                             new SystemSpec(
                                             systemName,
                                             kind,
-                                            nodes == null ? running.usualNodes() : nodes)
+                                            requireNonNullElse(chosenNodes, running.usualNodes()))
                                     .planting(bug)
                                     .withOptions(options),
-                            new LoadSpec(chosenWorkload, time, clients, rate, keys, timeout),
+                            new LoadSpec(
+                                    chosenWorkload,
+                                    requireNonNullElse(choices.time(), time),
+                                    requireNonNullElse(choices.clients(), clients),
+                                    requireNonNullElse(choices.rate(), rate),
+                                    requireNonNullElse(choices.keys(), keys),
+                                    requireNonNullElse(choices.timeout(), timeout)),
                             List.of(),
                             chosenSeed,
                             stopOnViolation);
             return upgrade.apply(
                     calm,
-                    Faults.parse(faults, possible::contains, services, own),
+                    Faults.parse(requested, possible::contains, services, own),
                     List.of(new Upgrade(Upgrade.Style.ROLLING)));
         });
     }
 
     /// Returns the command line that repeats the run, with its seed.
     public String repeat(RunSpec spec) {
-        return Program.command(listTypedArguments(Set.of())) + " --seed " + spec.seed();
+        return PluginsOption.formatCommand(listTypedArguments(Set.of())) + " --seed " + spec.seed();
     }
 
     /// Returns the arguments as the user typed them, without the options about seeds and those in `leftOut`.

@@ -2,6 +2,7 @@ package dev.ordeal.cli.run;
 
 import dev.ordeal.cli.terminal.Choices;
 import dev.ordeal.cli.terminal.Clusters;
+import dev.ordeal.cli.terminal.ProjectTests;
 import dev.ordeal.cli.terminal.SystemOptions;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.nemesis.fault.Upgrade;
@@ -11,12 +12,15 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.search.Tolerance;
 import dev.ordeal.search.guided.Space;
+import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.LoadSpec;
+import dev.ordeal.workloads.plan.RunChoices;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.plan.SystemSpec;
+import dev.ordeal.workloads.plan.WrittenTest;
 import dev.ordeal.workloads.session.LiveClusters;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,7 +39,7 @@ final class SpaceOptions {
             paramLabel = "NAME",
             completionCandidates = Choices.SystemNames.class,
             description =
-                    "The system to test: your ordeal.yaml, or a name from ordeal systems. Default: ./ordeal.yaml, or ordeal-raft if you name a built-in workload.")
+                    "The system to test: your ordeal.yaml, a name from ordeal systems, or a Java test as test:CLASS#METHOD, whose options replace the defaults. Default: ./ordeal.yaml, or ordeal-raft if you name a built-in workload.")
     private @Nullable String system;
 
     @Option(names = "--version", paramLabel = "VERSION", description = "The version of the system.")
@@ -137,33 +141,45 @@ final class SpaceOptions {
                 "explore needs --cluster virtual; on %s, search with run --seeds",
                 cluster);
         String name =
-                system(workload)
-                        + (version == null ? "" : Systems.VERSION + version)
-                        + (mode == null ? "" : Systems.MODE + mode);
+                SystemDefault.nameForSeed(
+                        system(workload)
+                                + (version == null ? "" : Systems.VERSION + version)
+                                + (mode == null ? "" : Systems.MODE + mode),
+                        seed);
         TestedSystem tested = WrongArgument.ifRefused(() -> kind.running(Choices.system(name)));
         new Choices.PlantedBugs().require("bug", bug);
         Set<Space.Part> fixed = EnumSet.noneOf(Space.Part.class);
         return WrongArgument.ifRefused(() -> {
+            RunChoices chosen = listChoices(tested);
+            String requested = chosen.faults();
             RunSpec calm =
                     new RunSpec(
                             new SystemSpec(
                                             name,
                                             kind,
                                             given(
-                                                    nodes,
+                                                    chosen.nodes(),
                                                     tested.usualNodes(),
                                                     Space.Part.NODES,
                                                     fixed))
                                     .planting(bug)
                                     .withOptions(systemOptions.chosen(tested)),
                             new LoadSpec(
-                                    Choices.workload(workload(workload)),
-                                    given(time, Duration.ofSeconds(1), Space.Part.TIME, fixed),
-                                    given(clients, Services.MOST_NODES, Space.Part.CLIENTS, fixed),
-                                    given(rate, 1.0, Space.Part.RATE, fixed),
-                                    given(keys, 1, Space.Part.KEYS, fixed),
+                                    Choices.workload(workload(workload), name),
                                     given(
-                                            timeout,
+                                            chosen.time(),
+                                            Duration.ofSeconds(1),
+                                            Space.Part.TIME,
+                                            fixed),
+                                    given(
+                                            chosen.clients(),
+                                            Services.MOST_NODES,
+                                            Space.Part.CLIENTS,
+                                            fixed),
+                                    given(chosen.rate(), 1.0, Space.Part.RATE, fixed),
+                                    given(chosen.keys(), 1, Space.Part.KEYS, fixed),
+                                    given(
+                                            chosen.timeout(),
                                             Duration.ofSeconds(1),
                                             Space.Part.TIMEOUT,
                                             fixed)),
@@ -172,24 +188,41 @@ final class SpaceOptions {
             RunSpec base =
                     upgrade.apply(
                             calm,
-                            faults == null
+                            requested == null
                                     ? Space.defaultFaults(calm)
-                                    : Tolerance.parse(faults, calm),
+                                    : Tolerance.parse(requested, calm),
                             Upgrade.usual());
             LiveClusters.requireFaults(base);
             Scenario finding = finding(base);
+            RunRules added =
+                    rules.addTo(finding == null ? RunRules.DEFAULT : finding.rules(), base);
+            boolean keepsKeys = tested instanceof WrittenTest test && test.hasFixedKeys();
             Space space =
                     new Space(
                             base,
-                            rules.addTo(finding == null ? RunRules.DEFAULT : finding.rules(), base)
-                                    .retiringKeysIfReadsLag(base)
+                            (keepsKeys ? added : added.retiringKeysIfReadsLag(base))
                                     .withDateOf(base),
                             fixed,
-                            pace.isEmpty() ? null : RunCommand.faultPace(pace),
+                            chosen.pace(),
                             disk == null ? null : DiskOption.kind(disk),
                             finding);
-            return faults == null ? space : space.requesting(faults);
+            return requested == null ? space : space.requesting(requested);
         });
+    }
+
+    /// Returns the options that the user has typed. For a Java test, it adds those that the test has set.
+    private RunChoices listChoices(TestedSystem tested) {
+        FaultPace typedPace = pace.isEmpty() ? null : RunCommand.faultPace(pace);
+        RunChoices typed =
+                new RunChoices(faults, typedPace, nodes, time, clients, rate, keys, timeout);
+        return tested instanceof WrittenTest test ? test.completeForSearch(typed) : typed;
+    }
+
+    /// Loads the system if it is a Java test of the working directory's build.
+    void loadTest() {
+        if (system != null) {
+            ProjectTests.load(system);
+        }
     }
 
     private @Nullable Scenario finding(RunSpec base) {

@@ -1,5 +1,7 @@
 package dev.ordeal.cli.run;
 
+import dev.ordeal.cli.terminal.Choices;
+import dev.ordeal.cli.terminal.ProjectTests;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.search.regression.Regression;
 import dev.ordeal.search.regression.RegressionFile;
@@ -25,20 +27,36 @@ public final class StoredTests {
         }
         WrongArgument.ifRefused(() -> {
             Optional<TestProperties> kept = RegressionFile.readProperties(file);
-            if (kept.isPresent()) {
-                RestoredProperties.restore(kept.get());
+            Optional<RunOrigin> origin =
+                    kept.isPresent() ? Optional.empty() : RunOrigin.in(Plans.directoryOf(file));
+            Optional<TestOrigin> ownTest =
+                    origin.filter(RunOrigin::belongsToUser).map(RunOrigin::test);
+            String system = RegressionFile.readSystem(file);
+            if (ProjectTests.needsBuild(system)) {
+                ProjectTests.load(
+                        system,
+                        kept.or(() -> ownTest.map(TestOrigin::properties))
+                                .orElse(TestProperties.NONE));
             } else {
-                RunOrigin.in(Plans.directoryOf(file)).ifPresent(StoredTests::prepare);
+                kept.ifPresent(RestoredProperties::restore);
+                ownTest.ifPresent(StoredTests::restore);
+                // This call fails with the cause if the plugins lack a part of the class path.
+                var unused = Choices.system(system);
+            }
+            if (ownTest.isEmpty()) {
+                origin.map(RunOrigin::test).ifPresent(StoredTests::requireProperties);
             }
             return file;
         });
     }
 
-    /// Refuses a Java test that is not the one whose finding a regression file keeps. Returns the regression.
+    /// Refuses a Java test that is not the one whose finding a regression file keeps. Returns the regression. A test that comes from its
+    /// build may have changed, since it has been compared with what JUnit makes of it today.
     static Regression requireKeptTest(Path file, Regression regression) {
         String system = regression.plan().spec().system();
         List<String> differences =
                 JavaTest.named(system)
+                        .filter(test -> !ProjectTests.needsBuild(system))
                         .map(test -> RegressionFile.findDifferences(file, test))
                         .orElse(List.of());
         WrongArgument.when(
@@ -50,20 +68,16 @@ public final class StoredTests {
         return regression;
     }
 
-    private static void prepare(RunOrigin origin) {
-        TestOrigin test = origin.test();
-        if (test == null) {
-            return;
-        }
-        // A property may name a program, so those of somebody else's record are not set.
-        if (!origin.belongsToUser()) {
-            List<String> unset = test.properties().findUnset();
-            WrongArgument.when(
-                    !unset.isEmpty(),
-                    "the run belongs to another user or machine, and its test had the system properties %s: see its origin.json, and pass them as -D options in ORDEAL_JAVA_OPTS",
-                    String.join(", ", unset));
-            return;
-        }
+    /// Checks that the user has set the properties of somebody else's record. They are not restored, because one may name a program.
+    private static void requireProperties(TestOrigin test) {
+        List<String> unset = test.properties().findUnset();
+        WrongArgument.when(
+                !unset.isEmpty(),
+                "the run belongs to another user or machine, and its test had the system properties %s: see its origin.json, and set them with -D",
+                String.join(", ", unset));
+    }
+
+    private static void restore(TestOrigin test) {
         test.restore();
         List<String> differences = test.findDifferences();
         WrongArgument.when(

@@ -1,8 +1,11 @@
 package dev.ordeal.cli.run;
 
+import dev.ordeal.cli.terminal.Choices;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.WrittenTest;
+import dev.ordeal.workloads.workload.JavaTest;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +24,20 @@ final class SystemDefault {
                 : RunSpec.DEFAULT_SYSTEM;
     }
 
+    /// Returns the name by which a plan with this seed refers to a system. That of a Java test has the seed if the test asks for it, and the
+    /// user has not typed another.
+    static String nameForSeed(String typed, long seed) {
+        return JavaTest.isName(typed)
+                        && !typed.contains("/seed-")
+                        && Choices.system(typed) instanceof WrittenTest test
+                ? test.nameForSeed(seed)
+                : typed;
+    }
+
     static String workloadOf(TestedSystem system) {
+        if (system instanceof WrittenTest test) {
+            return test.chosenWorkload().name();
+        }
         Set<String> claimed = system.claims().levels().keySet();
         return claimed.contains(OwnLoad.OPERATIONS)
                 ? OwnLoad.OPERATIONS

@@ -5,6 +5,8 @@ import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.workloads.plan.WrittenTest;
+import dev.ordeal.workloads.workload.JavaTest;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.Collection;
 import java.util.Iterator;
@@ -89,8 +91,25 @@ public class Choices implements Iterable<String> {
                                 .refusal("there is no workload \"%s\"".formatted(typed), typed));
     }
 
+    /// The same, but also finds the workload that only the Java test of this system has.
+    public static Workload workload(String typed, String system) {
+        return JavaTest.isName(system)
+                        && system(system) instanceof WrittenTest test
+                        && test.chosenWorkload().name().equals(typed)
+                ? test.chosenWorkload()
+                : workload(typed);
+    }
+
+    /// Finds a system. For a Java test that is not among the plugins, it runs the build of the working directory.
     public static TestedSystem system(String typed) {
-        Optional<TestedSystem> system = WrongArgument.ifRefused(() -> Systems.named(typed));
+        Optional<TestedSystem> system =
+                WrongArgument.ifRefused(() -> {
+                    ProjectTests.load(typed);
+                    return Systems.named(typed);
+                });
+        if (system.isEmpty() && JavaTest.isName(typed)) {
+            throw ProjectTests.refuseIncompletePlugins(typed);
+        }
         String problem = "there is no system \"" + typed + "\"";
         return system.orElseThrow(() -> new SystemNames().refusal(problem, typed));
     }

@@ -5,7 +5,10 @@ import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.workloads.session.PluginLoader;
+import dev.ordeal.workloads.session.Program;
+import dev.ordeal.workloads.session.RestoredProperties;
 import dev.ordeal.workloads.session.RunOrigin;
 import dev.ordeal.workloads.session.TestOrigin;
 import dev.ordeal.workloads.workload.TestProperties;
@@ -18,15 +21,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/// The option `--plugins`. It takes effect while picocli parses the command line; nothing reads it later. Before the name of a command, it
-/// also brings commands.
+/// The options `--plugins` and `-D`, which say what code of the user a command runs. They take effect while picocli parses the command
+/// line. Before the name of a command, `--plugins` also brings commands.
 public final class PluginsOption {
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
@@ -56,19 +61,77 @@ public final class PluginsOption {
         SystemOptions.refresh(command.commandLine().getCommandSpec());
     }
 
-    /// Loads the plugins that a run had, unless the user has named some. Of those that are gone, or somebody else's, it only tells.
-    /// The Java test of the user's own run also gets its properties.
+    @Option(
+            names = "-D",
+            paramLabel = "NAME=VALUE",
+            mapFallbackValue = "true",
+            description = "Set a system property for a Java test and its build. Repeatable.")
+    void setProperties(@Nullable Map<String, String> properties) {
+        if (properties != null && !properties.isEmpty()) {
+            RestoredProperties.override(properties);
+        }
+    }
+
+    /// Formats a command line that runs the same code of the user as this process: it adds the plugins and the typed properties, unless
+    /// the arguments have them. A command that names a recorded run needs neither, since the record has them.
+    public static String formatCommand(List<String> arguments) {
+        List<String> words = new ArrayList<>(arguments);
+        List<Path> plugins = new ArrayList<>(RunOrigin.loadedPlugins());
+        plugins.removeAll(ProjectTests.loadedClassPath());
+        if (!plugins.isEmpty() && !arguments.contains("--plugins")) {
+            Path here = Path.of("").toAbsolutePath();
+            words.add("--plugins");
+            words.add(
+                    plugins.stream()
+                            // A directory stands for its jars.
+                            .filter(path ->
+                                    Files.isDirectory(path) || !plugins.contains(path.getParent()))
+                            .map(path ->
+                                    path.startsWith(here) && !path.equals(here)
+                                            ? here.relativize(path)
+                                            : path)
+                            .map(Path::toString)
+                            .collect(Collectors.joining(File.pathSeparator)));
+        }
+        if (!arguments.contains("-D")) {
+            ProjectTests.listAddedProperties()
+                    .forEach((name, value) -> words.add("-D" + name + "=" + value));
+        }
+        return Secrets.KNOWN.masked(Program.command(words));
+    }
+
+    public static String formatCommand(String command, Path file) {
+        return formatCommand(List.of(command, file.toString()));
+    }
+
+    /// Loads the plugins that a run had, unless the user has named some. If they are gone, or somebody else's, a Java test comes from
+    /// the build of the working directory; of other plugins it only tells. The test of the user's own run also gets its properties.
     public void loadThoseOf(Path run) {
         RunOrigin origin = RunOrigin.in(run).orElse(null);
-        if (origin != null && origin.test() != null && origin.belongsToUser()) {
-            restore(origin.test());
+        if (origin == null) {
+            return;
         }
-        if (origin == null || origin.plugins().isEmpty() || !RunOrigin.loadedPlugins().isEmpty()) {
+        TestOrigin test = origin.test();
+        boolean isLoadable =
+                origin.belongsToUser()
+                        && origin.plugins().stream().map(Path::of).allMatch(Files::exists);
+        if (test != null
+                && !isLoadable
+                && ProjectTests.needsBuild(test.system())
+                && ProjectBuild.find().isPresent()) {
+            ProjectTests.load(
+                    test.system(),
+                    origin.belongsToUser() ? test.properties() : TestProperties.NONE);
+            return;
+        }
+        if (test != null && origin.belongsToUser()) {
+            restore(test);
+        }
+        if (origin.plugins().isEmpty() || !RunOrigin.loadedPlugins().isEmpty()) {
             return;
         }
         String paths = String.join(File.pathSeparator, origin.plugins());
-        if (!origin.belongsToUser()
-                || !origin.plugins().stream().map(Path::of).allMatch(Files::exists)) {
+        if (!isLoadable) {
             command.commandLine()
                     .getErr()
                     .println(

@@ -1,5 +1,6 @@
 package dev.ordeal.search.regression;
 
+import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.OldVersionException;
@@ -72,6 +73,7 @@ public final class Retest {
     private Duration budget;
     private boolean overrunsForVerdict = true;
     private @Nullable Long maxTries;
+    private @Nullable Duration earlyEnd;
     private long seed = DEFAULT_SEED;
     private Consumer<String> progress = line -> {};
 
@@ -91,6 +93,13 @@ public final class Retest {
     public Retest within(Duration time) {
         budget = time;
         overrunsForVerdict = false;
+        return this;
+    }
+
+    /// Ends after this time as soon as the tries so far are valid, however few they are. It suits a build, which must be quick, and
+    /// leaves the many variants to a night.
+    public Retest endingEarlyAfter(Duration time) {
+        earlyEnd = time;
         return this;
     }
 
@@ -137,24 +146,48 @@ public final class Retest {
         long tries = Objects.requireNonNullElse(maxTries, defaultTries);
         RetestPlans plans = RetestPlans.of(regression, seed, tries);
         long minTries = Math.min(tries, plans.isFinite() ? 2 : defaultTries / 4);
-        RetestTally tally = new RetestTally(regression, minTries);
+        long triesForVerdict = plans.isFinite() ? tries : minTries;
+        RetestTally tally = new RetestTally(regression, earlyEnd == null ? minTries : 1);
+        long beganNanos = System.nanoTime();
 
         AtomicReference<@Nullable Tried> firstOther = new AtomicReference<>();
         Search.Listener<Tried> listener =
-                tried -> {
-                    plans.learn(tried.run);
-                    tally.count(tried.run);
-                    Optional<BugId> bug = regression.expectedIn(tried.run.outcome().judgement());
-                    if (bug.isPresent()) {
-                        tally.addViolation(bug.get(), confirm(tried, bug.get()).orElse(null));
-                    } else if (tried.run.result() == ExitCode.VIOLATED) {
-                        // The search goes on, because one bug can have several symptoms.
-                        firstOther.compareAndSet(null, tried);
+                new Search.Listener<>() {
+                    @Override
+                    public boolean accept(Tried tried) throws InterruptedException {
+                        plans.learn(tried.run);
+                        tally.count(tried.run);
+                        Optional<BugId> bug =
+                                regression.expectedIn(tried.run.outcome().judgement());
+                        if (bug.isPresent()) {
+                            tally.addViolation(bug.get(), confirm(tried, bug.get()).orElse(null));
+                        } else if (tried.run.result() == ExitCode.VIOLATED) {
+                            // The search goes on, because one bug can have several symptoms.
+                            firstOther.compareAndSet(null, tried);
+                        }
+                        progress.accept("tries: " + tally.tries());
+                        return !tally.isStillThere() && !tally.isHopeless() && !endsEarly();
                     }
-                    progress.accept("tries: " + tally.tries());
-                    return !tally.isStillThere() && !tally.isHopeless();
+
+                    private boolean endsEarly() {
+                        if (earlyEnd == null
+                                || System.nanoTime() - beganNanos < earlyEnd.toNanos()) {
+                            return false;
+                        }
+                        Result soFar = tally.result(plans.extent(), /* wasInterrupted= */ false);
+                        return soFar.answer() == Answer.NOT_FOUND
+                                || tally.tries() >= triesForVerdict;
+                    }
+
+                    // A try that was still running at an early end does not count, unless it is
+                    // violated.
+                    @Override
+                    public void acceptLate(Tried tried) {
+                        if (tried.run.result() == ExitCode.VIOLATED) {
+                            firstOther.compareAndSet(null, tried);
+                        }
+                    }
                 };
-        long triesForVerdict = plans.isFinite() ? tries : minTries;
         if (tally.missingCheck().isEmpty() && !cancellation.isCancelled()) {
             new Search(plan.spec().cluster(), cancellation)
                     .within(budget)
@@ -175,8 +208,12 @@ public final class Retest {
         }
         Tried other = firstOther.get();
         if (other != null && !tally.isStillThere()) {
+            Judgement judgement = other.run.outcome().judgement();
             BugId bug =
-                    BugId.first(other.run.plan(), other.run.outcome().judgement()).orElseThrow();
+                    regression
+                            .expectedIn(judgement)
+                            .or(() -> BugId.first(other.run.plan(), judgement))
+                            .orElseThrow();
             tally.addViolation(bug, confirm(other, bug).orElse(null));
         }
         return tally.result(plans.extent(), cancellation.isCancelled());
