@@ -16,8 +16,10 @@ import dev.ordeal.search.regression.RegressionFile;
 import dev.ordeal.virtual.kernel.Requirements;
 import dev.ordeal.workloads.workload.JavaTest;
 import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.PrintStream;
 import java.net.ConnectException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -200,6 +202,29 @@ final class TypedTestsIT {
             }
         }
 
+        @OrdealTest(seeds = 2)
+        void attached(Ordeal ordeal) {
+            describe(ordeal.system(Ordeal.projectFile("attached.yaml")))
+                    .time(Duration.ofSeconds(2))
+                    .run();
+        }
+
+        @OrdealTest(seeds = 2)
+        void attachedWithOneSum(Ordeal ordeal) {
+            TestClient<Address> ignoringKeys =
+                    CLIENT.operation("read", (server, op) -> add(server, "all", 0))
+                            .operation("sum-up", (server, op) -> add(server, "all", 1));
+            describe(ordeal.system(Ordeal.projectFile("attached.yaml")))
+                    .client(ignoringKeys)
+                    .operations(draw ->
+                            draw.random().nextBoolean()
+                                    ? draw.operation("read")
+                                    : draw.operation("sum-up", new Addition(1)))
+                    .keys(1)
+                    .time(Duration.ofSeconds(2))
+                    .run();
+        }
+
         @OrdealTest(seeds = 1)
         void asserting(Ordeal ordeal) {
             describe(ordeal.system(SUMS))
@@ -237,6 +262,7 @@ final class TypedTestsIT {
                                     : FORGET)
                     .cluster("simulation")
                     .shrink(Duration.ofMinutes(2))
+                    .retest(Duration.ZERO)
                     .run();
         }
 
@@ -343,7 +369,17 @@ final class TypedTestsIT {
 
     @Test
     void aCorrectServerIsValidAsAProcess() throws IOException {
-        assertThat(run("correct", Map.of())).isEqualTo(UserTests.PASSED);
+        PrintStream usual = System.out;
+        ByteArrayOutputStream log = new ByteArrayOutputStream();
+        System.setOut(new PrintStream(log, true, UTF_8));
+        try {
+            assertThat(run("correct", Map.of())).isEqualTo(UserTests.PASSED);
+        } finally {
+            System.setOut(usual);
+        }
+        assertThat(log.toString(UTF_8))
+                .contains("Users.correct, seed 1: VALID: ")
+                .containsPattern("report: /.*/report.html");
         Path record =
                 folder.resolve("left/dev.ordeal.junit.TypedTestsIT.Users.correct/seed-1/latest");
         assertThat(record.resolve("plan.json"))
@@ -391,6 +427,25 @@ final class TypedTestsIT {
     @Test
     void aProcessOfTheTestLosesItsSumsWhenItIsKilled() {
         assertThat(run("ownProcess", Map.of())).contains("VIOLATED", "is not linearizable");
+    }
+
+    @Test
+    void aSecondSeedOnAttachedNodesGetsFreshKeysOrIsRefused() throws IOException {
+        Address address = new Address("127.0.0.1", FreePorts.take(1).getFirst());
+        Files.writeString(
+                folder.resolve("attached.yaml"),
+                "name: sums\nports: {client: 8000}\nattach: {nodes: {n1: {client: '%s'}}}\n"
+                        .formatted(address));
+        Process server =
+                new ProcessBuilder("perl", "" + folder.resolve("sums.pl"), "" + address).start();
+        try {
+            assertThat(run("attached", Map.of())).isEqualTo(UserTests.PASSED);
+            assertThat(run("attachedWithOneSum", Map.of()))
+                    .contains("k1 does not have the initial state of the test's model")
+                    .doesNotContain("VIOLATED");
+        } finally {
+            server.destroy();
+        }
     }
 
     @Test

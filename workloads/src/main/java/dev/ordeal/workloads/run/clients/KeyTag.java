@@ -1,7 +1,13 @@
 package dev.ordeal.workloads.run.clients;
 
 import dev.ordeal.nemesis.client.Operation;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
 
 /// Six digits that turn the planned keys into keys that no earlier run had: with the tag 481230, `k1` becomes `k481230001`.
 ///
@@ -9,7 +15,8 @@ import java.util.random.RandomGenerator;
 /// prefix, and may parse its number.
 ///
 /// @param keptUpTo the keys with a number up to this one keep their names
-public record KeyTag(int digits, int keptUpTo) {
+/// @param inArguments the keys that also get the tag where the argument of an operation names them
+public record KeyTag(int digits, int keptUpTo, Set<String> inArguments) {
     private static final int NUMBER_DIGITS = 3;
 
     /// Longer numbers are never kept, and may not fit into an `int`.
@@ -17,12 +24,17 @@ public record KeyTag(int digits, int keptUpTo) {
 
     /// Draws a tag for all keys.
     public static KeyTag draw(RandomGenerator random) {
-        return new KeyTag(random.nextInt(100_000, 1_000_000), -1);
+        return new KeyTag(random.nextInt(100_000, 1_000_000), -1, Set.of());
     }
 
     /// The same tag for only the keys after the first `count`.
     public KeyTag sparing(int count) {
-        return new KeyTag(digits, count);
+        return new KeyTag(digits, count, inArguments);
+    }
+
+    /// The same tag for a user's operations, whose arguments may name these keys, as the target of a transfer does.
+    public KeyTag alsoInArguments(Collection<String> keys) {
+        return new KeyTag(digits, keptUpTo, Set.copyOf(keys));
     }
 
     /// Returns the operation on the tagged keys.
@@ -35,9 +47,23 @@ public record KeyTag(int digits, int keptUpTo) {
                             .toList());
         }
         String key = operation.key();
-        return key == null
-                ? operation
-                : new Operation(operation.f(), apply(key), operation.argument());
+        return new Operation(
+                operation.f(),
+                key == null ? null : apply(key),
+                inArguments.isEmpty() ? operation.argument() : applyToValue(operation.argument()));
+    }
+
+    private @Nullable Object applyToValue(@Nullable Object value) {
+        return switch (value) {
+            case String text when inArguments.contains(text) -> apply(text);
+            case List<?> list -> list.stream().map(this::applyToValue).toList();
+            case Map<?, ?> map -> {
+                Map<@Nullable Object, @Nullable Object> tagged = new LinkedHashMap<>();
+                map.forEach((name, each) -> tagged.put(applyToValue(name), applyToValue(each)));
+                yield tagged;
+            }
+            case null, default -> value;
+        };
     }
 
     /// Returns the tagged name of a key. A name that has the tag stays, because some operations, such as the release of a lock, take

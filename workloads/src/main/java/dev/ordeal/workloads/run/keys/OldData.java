@@ -18,6 +18,7 @@ import dev.ordeal.workloads.run.control.RunException;
 import dev.ordeal.workloads.run.recording.Recorder;
 import dev.ordeal.workloads.workload.Bank;
 import dev.ordeal.workloads.workload.Ids;
+import dev.ordeal.workloads.workload.JavaTest;
 import dev.ordeal.workloads.workload.KeyLifetime;
 import dev.ordeal.workloads.workload.KeyValue;
 import dev.ordeal.workloads.workload.Lock;
@@ -137,10 +138,12 @@ public final class OldData {
             return wasRunning ? avoidOpenedBanks() : completedFuture(Keys.PLANNED);
         }
         if (KeyLifetime.of(workload).isEmpty()) {
+            Optional<JavaTest> test = wasRunning ? JavaTest.named(spec.system()) : Optional.empty();
+            if (test.flatMap(JavaTest::testWorkload).isPresent()) {
+                return avoidDataOfTest(test.orElseThrow(), startPatience.get());
+            }
             if (wasRunning && (workload.own().isEmpty() || !spec.userChecks().isEmpty())) {
-                tellUnknown(
-                        "these nodes were already running, and Ordeal cannot tell whether they have data of the workload %s from earlier runs: if a check reports data that this run did not write, delete the old data and run again"
-                                .formatted(workload.name()));
+                tellCannotTell();
             }
             return completedFuture(Keys.PLANNED);
         }
@@ -150,6 +153,48 @@ public final class OldData {
         return new KeyProbe(scenario, calls, polling)
                 .run(fresh, startPatience.get())
                 .thenCompose(found -> chooseKeys(found, wasRunning));
+    }
+
+    /// Chooses the keys for the own operations of a Java test. A read may not show all of a key's state, so it prefers tagged keys even
+    /// if the planned ones look empty, unless the test has checks of its own, which may rely on the names of the keys.
+    private CompletableFuture<Keys> avoidDataOfTest(JavaTest test, LongPredicate isStartOver) {
+        List<String> planned =
+                IntStream.rangeClosed(1, spec.keys()).mapToObj(workload::key).toList();
+        KeyTag tag = KeyTag.draw(tags).alsoInArguments(planned);
+        boolean prefersTags = test.testModel().isPresent() && test.addedChecks().isEmpty();
+        if (workload.read(planned.getFirst()).isEmpty()) {
+            if (prefersTags) {
+                clients.tagKeys(tag);
+            }
+            tellCannotTell();
+            return completedFuture(prefersTags ? Keys.TAGGED : Keys.PLANNED);
+        }
+        return new OwnKeyProbe(test, workload, calls, polling)
+                .run(planned.stream().limit(WATCHED_KEYS).toList(), tag, isStartOver)
+                .thenApply(found -> {
+                    if (found.isTaggedKeyEmpty() && (prefersTags || found.withData().isPresent())) {
+                        clients.tagKeys(tag);
+                        tell(
+                                "these nodes were already running, so the run uses new keys, such as "
+                                        + tag.apply(planned.getFirst()));
+                        return Keys.TAGGED;
+                    }
+                    if (found.withData().isPresent()) {
+                        throw new RunException(
+                                "%s does not have the initial state of the test's model before the run, and neither has a new key such as %s, so the check would blame the system for that: let the client use the key of each operation, or restore the initial state in its setup(…)"
+                                        .formatted(
+                                                found.withData().get(),
+                                                tag.apply(planned.getFirst())));
+                    }
+                    tellCannotTell();
+                    return Keys.PLANNED;
+                });
+    }
+
+    private void tellCannotTell() {
+        tellUnknown(
+                "these nodes were already running, and Ordeal cannot tell whether they have data of the workload %s from earlier runs: if a check reports data that this run did not write, delete the old data and run again"
+                        .formatted(workload.name()));
     }
 
     private CompletableFuture<Keys> chooseKeys(KeyProbe.Findings found, boolean wasRunning) {

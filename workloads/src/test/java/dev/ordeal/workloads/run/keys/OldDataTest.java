@@ -30,6 +30,7 @@ import dev.ordeal.workloads.sim.Simulation;
 import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -351,8 +352,23 @@ final class OldDataTest {
     }
 
     @Test
+    void theArgumentOfAnOwnOperationGetsTheTagWhereItNamesAKey() {
+        KeyTag tag = new KeyTag(481230, -1, Set.of()).alsoInArguments(List.of("k1", "k2"));
+
+        assertThat(
+                        tag.apply(
+                                new Operation(
+                                        "move", "k1", Map.of("to", List.of("k2"), "note", "k9"))))
+                .isEqualTo(
+                        new Operation(
+                                "move",
+                                "k481230001",
+                                Map.of("to", List.of("k481230002"), "note", "k9")));
+    }
+
+    @Test
     void aTagKeepsThePrefixAndIsAddedOnlyOnce() {
-        KeyTag tag = new KeyTag(481230, -1);
+        KeyTag tag = new KeyTag(481230, -1, Set.of());
 
         assertThat(Stream.of("k1", "round 1234", "7", "x", "k481230001").map(tag::apply))
                 .containsExactly(
