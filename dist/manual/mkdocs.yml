@@ -114,6 +114,7 @@ nav:
           - docs/reference/running.md
           - docs/reference/explore.md
           - docs/reference/nodes.md
+          - docs/reference/hosts.md
           - docs/reference/attach.md
           - docs/reference/fault-details.md
           - docs/reference/upgrades.md

@@ -19,7 +19,7 @@ static int was_shifted;
 
 static int is_shifted(void) { return node_shift.ahead || node_shift.drift; }
 
-static int belongs_to_node(long pid) {
+int belongs_to_node(long pid) {
   if (owns_all_processes) {
     char name[32];
     return read_file(format("/proc/%d/comm", pid), name, sizeof name) > 0 && !equals(name, "ordeal-helper\n");

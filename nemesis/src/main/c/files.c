@@ -1,9 +1,8 @@
-// Serves the directory that is mounted at /files: a volume that Ordeal cannot see, or one of its own with files of other users.
+// Serves a directory: a volume that Ordeal cannot see, one of its own with files of other users, or a node's directory on another host.
 #include <linux/stat.h>
 
 #include "helper.h"
 
-#define ROOT "/files"
 #define CHUNK_BYTES (128 << 10)
 
 static char result[2 * CHUNK_BYTES + 1];
@@ -87,6 +86,13 @@ static long empty_directory(const char *path) {
   return removal.files;
 }
 
+void delete_directory(const char *path) {
+  char kept[4096];  // The argument may be a result of `format`.
+  memcpy(kept, path, strlen(path) + 1);
+  empty_directory(kept);
+  checked("rmdir", sys(unlinkat, AT_FDCWD, kept, AT_REMOVEDIR));
+}
+
 // Paths are relative to the root, and are the rest of the line.
 //
 //   list DIRECTORY     its regular files, each as NAME:SIZE:MODIFIED with the name in hexadecimal
@@ -97,10 +103,10 @@ static long empty_directory(const char *path) {
 //   open               lets every user write to the root
 //   give-back          gives all files to the owner of the root
 //   monotonic          this machine's CLOCK_MONOTONIC
-const char *serve_files(const char *verb, const char *arguments) {
+const char *serve_files(const char *root, const char *verb, const char *arguments) {
   struct statx status;
   result[result_size = 0] = 0;
-  if (checked("entering " ROOT, sys(chdir, ROOT)) < 0) return result;
+  if (checked(format("entering %s", root), sys(chdir, root)) < 0) return result;
   if (equals(verb, "list")) {
     each_entry(AT_FDCWD, arguments, list_file, 0);
   } else if (equals(verb, "read")) {

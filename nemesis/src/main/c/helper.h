@@ -14,6 +14,7 @@
 #define SECOND 1000000000L
 #define NEVER INT64_MAX
 #define COUNT(array) ((long)(sizeof(array) / sizeof *(array)))
+#define SIGNAL_BIT(signal) (1UL << ((signal) - 1))
 #define INLINE static inline __attribute__((always_inline))
 
 INLINE long distance(long one, long other) { return one > other ? one - other : other - one; }
@@ -88,6 +89,7 @@ long own_wall_nanos(void);
 
 #define MAX_CALLS_WITHOUT_DEADLINE 500
 
+char state_of(long tid);  // As in /proc/PID/stat, but X also for a zombie.
 void become_tracer(long tid);
 int stop_threads(long pid, long vdso);
 void trace_threads(long pid);
@@ -99,6 +101,7 @@ long serve_threads(void);
 
 extern struct shift node_shift;
 extern int owns_all_processes;
+int belongs_to_node(long pid);
 void set_clock(const char *arguments);
 const char *read_clock(void);
 long serve_clock(void);
@@ -125,9 +128,25 @@ long serve_links(void);
 
 // --- files.c: the files of a volume or a bind mount ---
 
-const char *serve_files(const char *verb, const char *arguments);
+const char *serve_files(const char *root, const char *verb, const char *arguments);
+void delete_directory(const char *path);
 
 // --- init.c: running programs in an image that has no shell ---
 
 int run_node(char **arguments);
 int run_with_timeout(char **arguments);
+long search_and_execute(char **command);
+int exit_code(int status);
+
+// --- host.c, machine.c, tunnel.c and pause.c: nodes on a host that Ordeal reaches by SSH ---
+
+extern long tunnel_socket, tunnel_device;
+int serve_host(char **arguments);
+int build_machine(char **arguments);
+long start_tunnel(const char *arguments);
+void add_tunnel_peer(const char *arguments);
+void flush_tunnel(long request, const char *arguments);
+long serve_tunnel(void);
+void pause_node(void);
+void resume_node(void);
+long count_stopped_processes(void);

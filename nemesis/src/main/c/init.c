@@ -3,7 +3,6 @@
 
 #define ALL_SIGNALS (&(unsigned long){~0UL})
 #define NO_SIGNALS (&(unsigned long){0})
-#define SIGNAL_BIT(signal) (1UL << ((signal) - 1))
 
 // Like execvp(3). The word before the command is overwritten.
 static long execute(char **command, const char *file) {
@@ -15,7 +14,7 @@ static long execute(char **command, const char *file) {
   return result;
 }
 
-static long search_and_execute(char **command) {
+long search_and_execute(char **command) {
   if (after(command[0], "/")) return execute(command, command[0]);
   const char *path = "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin";
   for (char **variable = environment; *variable; variable++) {
@@ -46,7 +45,7 @@ static long spawn(char **command, const char *log) {
   return sys(exit_group, result == -ENOENT ? 127 : 126);
 }
 
-static int exit_code(int status) { return status & 0x7f ? 128 + (status & 0x7f) : status >> 8 & 0xff; }
+int exit_code(int status) { return status & 0x7f ? 128 + (status & 0x7f) : status >> 8 & 0xff; }
 
 static long companions[64], companion_count;
 static int has_daemon;

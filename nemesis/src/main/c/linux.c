@@ -168,7 +168,8 @@ void fail(const char *reason) {
 
 long checked(const char *what, long result) {
 #define ERRNO(name) [name] = #name
-  static const char *const names[] = {ERRNO(EPERM), ERRNO(ENOENT), ERRNO(EIO), ERRNO(ENOEXEC), ERRNO(EACCES), ERRNO(EEXIST), ERRNO(ENODEV)};
+  static const char *const names[] = {ERRNO(EPERM), ERRNO(ENOENT), ERRNO(EIO), ERRNO(ENOEXEC), ERRNO(EACCES), ERRNO(EEXIST), ERRNO(ENODEV),
+                                      ERRNO(EINVAL), ERRNO(ENOSPC), ERRNO(EADDRINUSE)};
   if (result >= 0) return result;
   const char *name = -result < COUNT(names) ? names[-result] : 0;
   fail(name ? format("%s returned %s", what, name) : format("%s returned errno %d", what, -result));

@@ -2,7 +2,9 @@
 //
 //   ordeal-helper processes   serves a node whose processes have marks; only for its clock
 //   ordeal-helper container   serves the node whose PID and network namespaces it shares
-//   ordeal-helper files       serves the directory at /files; see files.c
+//   ordeal-helper machine …   builds the namespaces of a node on an SSH host, and serves its links; see machine.c
+//   ordeal-helper host …      serves an SSH connection, with a protocol of its own; see host.c
+//   ordeal-helper files [DIR] serves a directory, by default /files; see files.c
 //   ordeal-helper trial       prints `ok` if this machine lets it shift clocks, and otherwise the reason
 //   ordeal-helper init …      and `timeout …` run programs in the node's own container; see init.c
 //   ordeal-helper exists PATH
@@ -21,12 +23,14 @@
 //   send ADDRESS SCOPE PORT SENDER COUNT    sends probes
 //   count SENDER                            how many probes have arrived from a sender
 //   ping ADDRESS SCOPE PORT                 responds only when the other helper has
+//   pause, resume, stopped                  stop and continue the node's processes, and count the stopped ones
+//   tunnel KEY, peer …, flush PEER          connect a machine to the others; see tunnel.c
 #include <linux/poll.h>
 #include <linux/signalfd.h>
 
 #include "helper.h"
 
-static int serves_files;
+static const char *served_directory;
 
 static void handle(char *line) {
   const char *verb = line, *arguments, *result = "";
@@ -34,8 +38,8 @@ static void handle(char *line) {
   for (arguments = verb; *arguments > ' '; arguments++) {}
   if (*arguments) *(char *)arguments++ = 0;
   failure[0] = 0;
-  if (serves_files) {
-    result = serve_files(verb, arguments);
+  if (served_directory) {
+    result = serve_files(served_directory, verb, arguments);
   } else if (equals(verb, "clock")) {
     set_clock(arguments);
   } else if (equals(verb, "ahead")) {
@@ -58,6 +62,19 @@ static void handle(char *line) {
     result = format("%d", count_probes(number(arguments)));
   } else if (equals(verb, "ping")) {
     send_ping(request, arguments);
+    return;
+  } else if (equals(verb, "pause")) {
+    pause_node();
+  } else if (equals(verb, "resume")) {
+    resume_node();
+  } else if (equals(verb, "stopped")) {
+    result = format("%d", count_stopped_processes());
+  } else if (equals(verb, "tunnel")) {
+    result = format("%d", start_tunnel(arguments));
+  } else if (equals(verb, "peer")) {
+    add_tunnel_peer(arguments);
+  } else if (equals(verb, "flush")) {
+    flush_tunnel(request, arguments);
     return;
   } else {
     fail("unknown request");
@@ -96,10 +113,13 @@ static int serve(void) {
     struct signalfd_siginfo details;
     sys(read, stops, &details, sizeof details);
     long for_clock = serve_clock(), for_links = serve_links(), next = for_clock < for_links ? for_clock : for_links;
+    long for_tunnel = serve_tunnel();
+    if (for_tunnel < next) next = for_tunnel;
     long left = next - nanos(CLOCK_MONOTONIC);
     struct __kernel_timespec timeout = {left < 0 ? 0 : left / SECOND, left < 0 ? 0 : left % SECOND};
     struct pollfd inputs[] = {{0, POLLIN, 0}, {(int)traffic_socket, POLLIN, 0}, {(int)stops, POLLIN, 0},
-                              {(int)tun, POLLIN, 0}, {(int)probe_socket, POLLIN, 0}};
+                              {(int)tun, POLLIN, 0}, {(int)probe_socket, POLLIN, 0},
+                              {(int)tunnel_socket, POLLIN, 0}, {(int)tunnel_device, POLLIN, 0}};
     sys(ppoll, inputs, COUNT(inputs), next == NEVER ? 0 : &timeout);
     if (inputs[1].revents) read_traffic();
     if (inputs[0].revents && !read_requests()) break;
@@ -111,9 +131,12 @@ static int serve(void) {
 
 int main(int count, char **arguments) {
   const char *mode = count > 1 ? arguments[1] : "";
-  owns_all_processes = equals(mode, "container");
-  serves_files = equals(mode, "files");
-  if (owns_all_processes || serves_files || equals(mode, "processes")) return serve();
+  int is_machine = equals(mode, "machine") && count == 6;
+  if (is_machine && !build_machine(arguments + 2)) return print(2, failure), 1;
+  owns_all_processes = is_machine || equals(mode, "container");
+  if (equals(mode, "files")) served_directory = count > 2 ? arguments[2] : "/files";
+  if (owns_all_processes || served_directory || equals(mode, "processes")) return serve();
+  if (equals(mode, "host") && count > 5) return serve_host(arguments + 2);
   if (equals(mode, "trial")) return try_clock();
   if (equals(mode, "init") && count > 6) return run_node(arguments + 2);
   if (equals(mode, "timeout") && count > 3) return run_with_timeout(arguments + 2);

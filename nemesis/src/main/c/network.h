@@ -16,7 +16,7 @@ struct sockaddr {
 #include "helper.h"
 
 // The C library defines these, not the kernel's headers.
-enum { AF_INET = 2, AF_INET6 = 10, AF_NETLINK = 16, AF_PACKET = 17, SOCK_DGRAM = 2, SOCK_RAW = 3, SOCK_NONBLOCK = O_NONBLOCK };
+enum { AF_INET = 2, AF_INET6 = 10, AF_NETLINK = 16, AF_PACKET = 17, SOCK_STREAM = 1, SOCK_DGRAM = 2, SOCK_RAW = 3, SOCK_NONBLOCK = O_NONBLOCK };
 
 #define MAX_MTU 1500
 #define MAX_ADDRESSES 256
@@ -57,3 +57,9 @@ uint32_t divert_to_tun(const struct address *address);
 void end_diversion(const struct address *address);
 void block_neighbour(const struct address *address, uint32_t device);
 void unblock_neighbour(const struct address *address, uint32_t device);
+
+// --- probes.c and tunnel.c ---
+
+long open_udp_socket(union socket_address *any);
+void open_tunnel_socket(void);
+void open_tunnel_device(struct address address);

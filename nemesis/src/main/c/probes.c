@@ -9,17 +9,23 @@ struct probe {
 };
 static long counts[256];
 
-// A socket of IPv6 serves both versions, if the kernel has it.
-static void open_probe_socket(void) {
-  union socket_address any = {.ipv6 = {.sin6_family = AF_INET6}};
-  probe_socket = sys(socket, AF_INET6, SOCK_DGRAM | SOCK_NONBLOCK);
-  if (probe_socket >= 0) {
-    sys(setsockopt, probe_socket, IPPROTO_IPV6, IPV6_V6ONLY, &(int){0}, sizeof(int));
+// A socket of IPv6 serves both versions, if the kernel has it. `any` becomes the wildcard address of the socket's family.
+long open_udp_socket(union socket_address *any) {
+  *any = (union socket_address){.ipv6 = {.sin6_family = AF_INET6}};
+  long udp = sys(socket, AF_INET6, SOCK_DGRAM | SOCK_NONBLOCK);
+  if (udp >= 0) {
+    sys(setsockopt, udp, IPPROTO_IPV6, IPV6_V6ONLY, &(int){0}, sizeof(int));
   } else {
-    any.ipv4.sin_family = AF_INET;
-    probe_socket = checked("opening a UDP socket", sys(socket, AF_INET, SOCK_DGRAM | SOCK_NONBLOCK));
+    any->ipv4.sin_family = AF_INET;
+    udp = checked("opening a UDP socket", sys(socket, AF_INET, SOCK_DGRAM | SOCK_NONBLOCK));
   }
-  enlarge_buffers(probe_socket);
+  enlarge_buffers(udp);
+  return udp;
+}
+
+static void open_probe_socket(void) {
+  union socket_address any;
+  probe_socket = open_udp_socket(&any);
   checked("binding a UDP socket", sys(bind, probe_socket, &any, sizeof any));
 }
 

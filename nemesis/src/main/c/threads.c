@@ -51,7 +51,7 @@ static struct thread *add_thread(long tid) {
 static void remove_thread(struct thread *thread) { *thread = threads[--thread_count]; }
 
 // The letter that ps shows; X if the thread has ended.
-static char state_of(long tid) {
+char state_of(long tid) {
   char stat[512];
   long end = read_file(format("/proc/%d/stat", tid), stat, sizeof stat);
   while (end > 0 && stat[end] != ')') end--;

@@ -8,6 +8,7 @@ members:
   {list: [list], add: [add], remove: {http: "POST /remove?id={id}", ok: [200]}, transfer: [transfer], learners: [learners],
    promote: [promote], demote: [demote], rejoins_with_data: false}
 docker: {packages: [nodejs]}
+ssh: {upload: [server.js], install: [npm, ci]}
 client: [client]
 claims: {register: linearizable, queue: unordered, bank: serializable, list-append: serializable}
 may_lose_commits: true

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.extension.ConditionEvaluationResult.enabled;
 
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Histories;
+import dev.ordeal.nemesis.ssh.SshTarget;
 import dev.ordeal.results.publish.Publication;
 import dev.ordeal.search.regression.RegressionFile;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -198,6 +199,8 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
 
         @Override
         public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            findSetting(context, SshTarget.PROPERTY)
+                    .ifPresent(hosts -> System.setProperty(SshTarget.PROPERTY, hosts));
             ordeal.invocation =
                     new TestInvocation(
                             invocation.seeds().owner(),

@@ -2,6 +2,7 @@ package dev.ordeal.junit;
 
 import static dev.ordeal.workloads.session.Program.quoted;
 
+import dev.ordeal.nemesis.ssh.SshTarget;
 import dev.ordeal.workloads.workload.JavaTest;
 import dev.ordeal.workloads.workload.TestProperties;
 import java.nio.file.Files;
@@ -23,7 +24,10 @@ record RerunCommand(
         TestProperties properties) {
 
     static RerunCommand of(Class<?> testClass, String method) {
-        return new RerunCommand(testClass, method, Map.of(), BuildProperties.get());
+        RerunCommand command = new RerunCommand(testClass, method, Map.of(), BuildProperties.get());
+        // Stored plans and properties name no host.
+        String hosts = System.getProperty(SshTarget.PROPERTY);
+        return hosts == null ? command : command.with(SshTarget.PROPERTY, hosts);
     }
 
     RerunCommand with(String setting, Object value) {

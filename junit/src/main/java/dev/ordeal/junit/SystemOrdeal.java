@@ -221,7 +221,7 @@ public final class SystemOrdeal {
         return this;
     }
 
-    /// Sets where the nodes run: `process` (the default), `netns`, `docker`, `testcontainers`, or `simulation`, which is also called
+    /// Sets where the nodes run: `process` (the default), `netns`, `docker`, `testcontainers`, `ssh` with `-Dordeal.hosts=a,b,c`, or `simulation`, which is also called
     /// `virtual`. `-Dordeal.cluster=…` overrides it.
     public SystemOrdeal cluster(String kind) {
         if (kind.equals("jvm") || kind.equals("one-jvm")) {
@@ -232,7 +232,7 @@ public final class SystemOrdeal {
         }
         boolean usesTestcontainers = kind.equals(TESTCONTAINERS);
         String problem =
-                "there is no cluster \"%s\"; choose from process, netns, docker, testcontainers, simulation, attach"
+                "there is no cluster \"%s\"; choose from process, netns, docker, testcontainers, ssh, simulation, attach"
                         .formatted(kind);
         options.cluster =
                 usesTestcontainers

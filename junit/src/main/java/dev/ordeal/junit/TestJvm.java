@@ -29,7 +29,7 @@ final class TestJvm {
     /// The properties that differ between a run and its replay, or that libraries set when they are first used.
     private static final Pattern OF_THE_INVOCATION =
             Pattern.compile(
-                    "test|(maven|jna|jnidispatch|ordeal\\.(plan|keep|seeds?|cluster|project|fingerprints))\\b.*");
+                    "test|(maven|jna|jnidispatch|ordeal\\.(plan|keep|seeds?|cluster|hosts|ssh|project|fingerprints))\\b.*");
 
     private TestJvm() {}
 

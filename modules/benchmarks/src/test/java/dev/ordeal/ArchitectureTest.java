@@ -348,6 +348,7 @@ final class ArchitectureTest {
                         "dev.ordeal.nemesis.docker..",
                         "dev.ordeal.nemesis.netns..",
                         "dev.ordeal.nemesis.process..",
+                        "dev.ordeal.nemesis.ssh..",
                         "dev.ordeal.nemesis.sim..")
                 .check(OURS);
     }

@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A failure of a run's environment: of the Docker engine, a helper container, the disk, or Ordeal's own process. It is neither the
+/// A failure of a run's environment: of the Docker engine, a helper container, an SSH connection, the disk, or Ordeal's own process. It is neither the
 /// system's fault nor a test of it.
 ///
 /// @param fromNanos when it began, or the last time at which it certainly had not
@@ -26,6 +26,9 @@ public record Incident(Kind kind, long fromNanos, long toNanos, String sentence)
 
         /// The engine was unreachable for a moment.
         ENGINE_RECONNECTED,
+
+        /// The SSH connection to a host has ended or fallen silent. That host then kills its nodes.
+        HOST_LOST,
 
         /// Somebody else stopped, paused or removed a node, or the machine killed it for lack of memory.
         NODE_DISTURBED,
@@ -45,7 +48,13 @@ public record Incident(Kind kind, long fromNanos, long toNanos, String sentence)
         /// Whether a run cannot go on after it.
         public boolean endsRun() {
             return switch (this) {
-                case ENGINE_LOST, ENGINE_FAILED, NODE_DISTURBED, CONTROL_LOST, DISK_FULL -> true;
+                case ENGINE_LOST,
+                        ENGINE_FAILED,
+                        HOST_LOST,
+                        NODE_DISTURBED,
+                        CONTROL_LOST,
+                        DISK_FULL ->
+                        true;
                 case ENGINE_RECONNECTED, HELPER_RESTARTED, SUSPENDED -> false;
             };
         }
@@ -53,7 +62,7 @@ public record Incident(Kind kind, long fromNanos, long toNanos, String sentence)
         /// Whether it may crash nodes, and make them lose data.
         public boolean mayCrashNodes() {
             return switch (this) {
-                case ENGINE_LOST, NODE_DISTURBED, DISK_FULL -> true;
+                case ENGINE_LOST, HOST_LOST, NODE_DISTURBED, DISK_FULL -> true;
                 case ENGINE_FAILED, ENGINE_RECONNECTED, HELPER_RESTARTED, CONTROL_LOST, SUSPENDED ->
                         false;
             };

@@ -17,6 +17,7 @@ import dev.ordeal.nemesis.docker.ContainerFiles;
 import dev.ordeal.nemesis.docker.EngineCalls;
 import dev.ordeal.nemesis.docker.InContainers;
 import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.helper.HelperLinks;
 import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.Attached.Ability;
 import dev.ordeal.nemesis.system.DataFiles;
@@ -332,7 +333,7 @@ final class AttachedHost extends PublishedHost<String> {
 
     @Override
     public Set<Control> impairments() {
-        return network == null ? Set.of() : ContainerFaults.IMPAIRMENTS;
+        return network == null ? Set.of() : HelperLinks.IMPAIRMENTS;
     }
 
     @Override

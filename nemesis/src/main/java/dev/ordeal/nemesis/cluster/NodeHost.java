@@ -232,6 +232,11 @@ public interface NodeHost extends Shells, AutoCloseable {
         return false;
     }
 
+    /// Whether the programs of the nodes must be installed on this machine.
+    default boolean runsLocalPrograms() {
+        return !hasContainers();
+    }
+
     /// The placement of a node as the node sees it.
     default Placement inside(NodeId node) {
         return outside(node);
@@ -269,6 +274,11 @@ public interface NodeHost extends Shells, AutoCloseable {
     /// Connects to a node over the link, for systems without [LinkEcho][dev.ordeal.nemesis.system.LinkEcho], and returns whether there was
     /// a response in time. A link that is cut in either direction gives none.
     boolean reaches(Link link, Duration timeout) throws IOException;
+
+    /// How long a ping over the link takes without any fault, including the way from this machine to the sender.
+    default long usualRoundTripNanos(Link link) {
+        return 0;
+    }
 
     /// Sends its own packets over each of these links, whatever the nodes do, and returns how many arrived; empty if it cannot. It may
     /// leave out the links of nodes that are down.

@@ -13,7 +13,7 @@ public enum OptionalLibraries {
             "nodes in one JVM need dev.ordeal:ordeal-virtual on the class path"),
     TAR(
             "org.apache.commons.compress.archivers.tar.TarFile",
-            "images need org.apache.commons:commons-compress on the class path"),
+            "images and SSH hosts need org.apache.commons:commons-compress on the class path"),
     CERTIFICATES(
             "org.bouncycastle.asn1.ASN1Encoding",
             "outside services need org.bouncycastle:bcprov-jdk18on on the class path"),

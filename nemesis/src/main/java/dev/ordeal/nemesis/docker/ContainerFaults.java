@@ -11,8 +11,10 @@ import dev.ordeal.nemesis.docker.ContainerAddresses.Destination;
 import dev.ordeal.nemesis.docker.ContainerEngine.HelperContainer;
 import dev.ordeal.nemesis.docker.ContainerEngine.Inspection;
 import dev.ordeal.nemesis.docker.ContainerEngine.State;
-import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.helper.HelperLinks;
+import dev.ordeal.nemesis.helper.HelperLinks.Ends;
 import dev.ordeal.nemesis.helper.HelperProcess;
+import dev.ordeal.nemesis.helper.SentTraffic;
 import dev.ordeal.nemesis.helper.ShiftedClocks;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,20 +39,10 @@ import org.jspecify.annotations.Nullable;
 /// its PID and network namespaces, and ends with it. The helper of the sender cuts a link, delays its packets, or drops some of them.
 /// A helper that breaks while its node keeps running is replaced.
 public final class ContainerFaults implements AutoCloseable {
-    public static final Set<Control> IMPAIRMENTS =
-            Set.of(Control.DELAY, Control.LOSE, Control.NO_ROUTE);
-
-    private static final int ALL_LOST = 1_000_000;
-
-    /// Makes the helper answer each packet with "host unreachable"; see `links.c`.
-    private static final int UNREACHABLE = 2 * ALL_LOST;
 
     /// Docker enables IPv6 only on the devices that it makes, and the helper cannot change that for its TUN device.
     private static final Map<String, String> IPV6_ON_NEW_DEVICES =
             Map.of("net.ipv6.conf.default.disable_ipv6", "0");
-
-    /// The time for packets to arrive after their delay.
-    private static final long MARGIN_NANOS = 20_000_000;
 
     /// How long a node may be without a helper. A busy engine takes seconds to notice that the node has ended along with it.
     private static final Duration HELPER_PATIENCE = Deadline.LIMIT.dividedBy(3);
@@ -68,15 +60,12 @@ public final class ContainerFaults implements AutoCloseable {
     private final Map<NodeId, Node> nodes = new ConcurrentSkipListMap<>();
     private final AtomicInteger nodeCount = new AtomicInteger();
 
-    /// Held while packets are sent and counted.
-    private final ReentrantLock counting = new ReentrantLock();
+    private final HelperLinks links = new HelperLinks(this::findEnds);
 
     private final ReentrantLock importing = new ReentrantLock();
     private @Nullable String image;
     private volatile boolean shiftsClocks;
     private volatile boolean closed;
-    private volatile Set<Link> cut = Set.of();
-    private volatile LinkTrouble trouble = LinkTrouble.of(List.of());
 
     private final class Node {
         /// Tells its probes from those of other nodes.
@@ -370,19 +359,19 @@ public final class ContainerFaults implements AutoCloseable {
         }
     }
 
-    public void cut(Set<Link> links) {
-        if (!cut.containsAll(links)) {
+    public void cut(Set<Link> cut) {
+        if (!links.cut().containsAll(cut)) {
             nodes.values().forEach(this::updateAddresses);
         }
-        cut = Set.copyOf(links);
+        links.setCut(cut);
         reachLinks();
     }
 
     public void impair(LinkTrouble now) {
-        if (!now.equals(trouble)) {
+        if (!now.equals(links.trouble())) {
             nodes.values().forEach(this::updateAddresses);
         }
-        trouble = now;
+        links.setTrouble(now);
         reachLinks();
     }
 
@@ -475,47 +464,24 @@ public final class ContainerFaults implements AutoCloseable {
     }
 
     private String wantedLinks(NodeId id, Node from) {
-        StringBuilder links = new StringBuilder();
+        StringBuilder arguments = new StringBuilder();
         for (Map.Entry<NodeId, Node> to : nodes.entrySet()) {
             String impairment = impairment(id, to.getKey());
             if (!impairment.isEmpty()) {
                 for (Destination address : to.getValue().addresses.seenFrom(from.addresses)) {
-                    links.append(" " + address.asArguments() + " " + impairment);
+                    arguments.append(" " + address.asArguments() + " " + impairment);
                 }
             }
         }
-        return links.toString();
+        return arguments.toString();
     }
 
     /// The delay and the loss of a link, as the helper takes them; empty if it has neither.
     private String impairment(NodeId from, NodeId to) {
-        if (from.equals(to)) {
-            return "";
-        }
-        Link link = new Link(from, to);
-        long late = trouble.lateNanos(link);
-        long lostIfCut = trouble.unreachable().contains(link) ? UNREACHABLE : ALL_LOST;
-        long lost =
-                cut.contains(link)
-                        ? lostIfCut
-                        : Math.round(ALL_LOST * trouble.lost().getOrDefault(link, 0.0));
-        return late == 0 && lost == 0 ? "" : late + " " + lost;
+        return from.equals(to) ? "" : links.formatImpairment(new Link(from, to));
     }
 
-    /// The two ends of a link that can be probed.
-    ///
-    /// @param destinations each address of the receiver, with its port
-    private record Ends(
-            HelperProcess sender,
-            int senderNumber,
-            HelperProcess receiver,
-            List<String> destinations) {
-        int arrived() throws IOException {
-            return Integer.parseInt(receiver.ask("count " + senderNumber));
-        }
-    }
-
-    private Ends ends(Link link) throws IOException {
+    private Ends findEnds(Link link) throws IOException {
         HelperProcess sender = helper(link.from());
         HelperProcess receiver = helper(link.to());
         Node from = Objects.requireNonNull(nodes.get(link.from()));
@@ -544,47 +510,12 @@ public final class ContainerFaults implements AutoCloseable {
 
     /// Whether a packet over the link is answered in time.
     public boolean reaches(Link link, Duration timeout) throws IOException {
-        Ends ends = ends(link);
-        return ends.sender.ask("ping " + ends.destinations.getFirst(), timeout).isPresent();
+        return links.reaches(link, timeout);
     }
 
     /// Sends packets over those of the links that can be probed, and returns how many arrived.
-    public Map<Link, Integer> arrivals(Set<Link> links, int packets) {
-        counting.lock();
-        try {
-            Map<Link, Ends> probed = new TreeMap<>();
-            Map<Link, Integer> before = new HashMap<>();
-            for (Link link : links) {
-                try {
-                    Ends ends = ends(link);
-                    before.put(link, ends.arrived());
-                    // A cut must hold at every address.
-                    for (String to :
-                            cut.contains(link)
-                                    ? ends.destinations
-                                    : ends.destinations.subList(0, 1)) {
-                        ends.sender.ask("send %s %s %s".formatted(to, ends.senderNumber, packets));
-                    }
-                    probed.put(link, ends);
-                } catch (IOException e) {
-                    // One of its nodes is down.
-                }
-            }
-            long slowest = links.stream().mapToLong(trouble::lateNanos).max().orElse(0);
-            LockSupport.parkNanos(slowest + MARGIN_NANOS);
-            Map<Link, Integer> arrived = new TreeMap<>();
-            probed.forEach((link, ends) -> {
-                try {
-                    ends.sender.ask("count 0"); // It sends what is due before it responds.
-                    arrived.put(link, ends.arrived() - before.getOrDefault(link, 0));
-                } catch (IOException e) {
-                    // One of its nodes has ended meanwhile.
-                }
-            });
-            return arrived;
-        } finally {
-            counting.unlock();
-        }
+    public Map<Link, Integer> arrivals(Set<Link> probed, int packets) {
+        return links.countArrivals(probed, packets);
     }
 
     /// Removes the helpers, which open all links and set all clocks right.

@@ -36,10 +36,10 @@ import dev.ordeal.nemesis.cluster.logs.AssertingShell;
 import dev.ordeal.nemesis.cluster.logs.Assertions;
 import dev.ordeal.nemesis.docker.ContainerMounts.Mount;
 import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.helper.HelperLinks;
 import dev.ordeal.nemesis.helper.HelperProgram;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.ContainerImage;
-import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Shell;
@@ -97,9 +97,6 @@ final class DockerHost extends PublishedHost<String> {
 
     private static final Logger LOG = LoggerFactory.getLogger(DockerHost.class);
     private static final Path INSIDE = Path.of("/node");
-
-    /// While this file is in a node's folder, its container waits with starting the program.
-    private static final String GATE = "held";
 
     /// If the helper cannot shift clocks, this gives the program the file with the offset for libfaketime.
     private static final String CLOCK_VARIABLE = "ORDEAL_CLOCK";
@@ -380,12 +377,12 @@ final class DockerHost extends PublishedHost<String> {
             shareFiles(node);
         }
         MountedDirectory files = mount(here, node);
-        Path gate = directory(node).resolve(GATE);
+        Path gate = directory(node).resolve(HelperProgram.GATE);
         if (faults().awaitsStart(node)) {
             ClusterException.attempt("make " + gate, () -> Files.writeString(gate, ""));
         }
         files.upload(
-                Stream.of(launch.files().keySet(), Assertions.FILES, List.of(GATE))
+                Stream.of(launch.files().keySet(), Assertions.FILES, List.of(HelperProgram.GATE))
                         .<String>flatMap(Collection::stream)
                         .toList());
         try {
@@ -427,7 +424,7 @@ final class DockerHost extends PublishedHost<String> {
         }
         faults().started(node, started(node));
         ClusterException.attempt("delete " + gate, () -> Files.deleteIfExists(gate));
-        files.upload(List.of(GATE));
+        files.upload(List.of(HelperProgram.GATE));
         if (spec.disks() && whyNoDisks().isEmpty()) {
             requireDisk(node);
         }
@@ -532,7 +529,9 @@ final class DockerHost extends PublishedHost<String> {
                 .withEnv(variables)
                 .withWorkingDir(userDirectories().isEmpty() ? "" : INSIDE.toString())
                 .withEntrypoint(HelperProgram.IN_CONTAINER, "init")
-                .withCmd(initArguments(launch, spec.systemOf(node).gracefulStop(node)));
+                .withCmd(
+                        HelperProgram.listInitArguments(
+                                INSIDE, launch, spec.systemOf(node).gracefulStop(node)));
     }
 
     private void connectToPeers(Site here, NodeId node, String container) {
@@ -654,22 +653,6 @@ final class DockerHost extends PublishedHost<String> {
     public Placement seenByCommands(NodeId node) {
         SortedMap<NodeId, SortedMap<String, Address>> seen = inside(node).addresses();
         return placement(node, seen, seen.get(node), INSIDE, null);
-    }
-
-    /// Makes the helper start the companions, and then the node's program; see `init.c`.
-    /// Logs are in the node's folder, because a container's own disappears.
-    private static List<String> initArguments(Launch launch, GracefulStop stop) {
-        List<Launch.Companion> programs = new ArrayList<>(launch.companions());
-        programs.add(new Launch.Companion("node", launch.command()));
-        List<String> arguments =
-                new ArrayList<>(
-                        List.of(INSIDE.resolve(GATE).toString(), Integer.toString(stop.signal())));
-        for (Launch.Companion program : programs) {
-            arguments.add(INSIDE.resolve(program.name() + ".log").toString());
-            arguments.add(Integer.toString(program.command().size()));
-            arguments.addAll(program.command());
-        }
-        return arguments;
     }
 
     private PortBinding published(NodeId node, Port port) {
@@ -842,7 +825,7 @@ final class DockerHost extends PublishedHost<String> {
 
     @Override
     public Set<Control> impairments() {
-        return ContainerFaults.IMPAIRMENTS;
+        return HelperLinks.IMPAIRMENTS;
     }
 
     @Override

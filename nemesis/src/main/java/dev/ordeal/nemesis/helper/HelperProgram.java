@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
 import dev.ordeal.nemesis.cluster.UserCache;
+import dev.ordeal.nemesis.system.GracefulStop;
+import dev.ordeal.nemesis.system.Launch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -11,7 +13,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
@@ -21,6 +25,9 @@ import java.util.stream.IntStream;
 public final class HelperProgram {
     /// Its path in a container. The helper recognizes other helpers by this file name.
     public static final String IN_CONTAINER = "/ordeal-helper";
+
+    /// While this file is in a node's folder, the helper waits with starting the node's programs.
+    public static final String GATE = "held";
 
     private static final int TAR_BLOCK = 512;
 
@@ -69,6 +76,27 @@ public final class HelperProgram {
             Files.move(written, file, ATOMIC_MOVE);
         }
         return file;
+    }
+
+    /// Lists the arguments with which the mode `init` starts the companions of a node, and then its program; see `init.c`.
+    ///
+    /// @param folder the node's, as the helper sees it. It gets the logs
+    public static List<String> listInitArguments(Path folder, Launch launch, GracefulStop stop) {
+        List<Launch.Companion> programs = new ArrayList<>(launch.companions());
+        programs.add(new Launch.Companion("node", launch.command()));
+        List<String> arguments =
+                new ArrayList<>(
+                        List.of(folder.resolve(GATE).toString(), Integer.toString(stop.signal())));
+        for (Launch.Companion program : programs) {
+            arguments.add(folder.resolve(program.name() + ".log").toString());
+            arguments.add(Integer.toString(program.command().size()));
+            arguments.addAll(program.command());
+        }
+        return arguments;
+    }
+
+    public byte[] bytes() {
+        return bytes.clone();
     }
 
     /// Changes with the content.

@@ -14,14 +14,17 @@ import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.cluster.ProcessMark;
 import dev.ordeal.nemesis.cluster.logs.AssertingShell;
 import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.process.Doors;
 import dev.ordeal.nemesis.process.LocalHost;
 import dev.ordeal.nemesis.process.LocalProgram;
 import dev.ordeal.nemesis.process.ProcessClocks;
+import dev.ordeal.nemesis.process.Splice;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Placement;
-import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.Shell;
 import java.io.IOException;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -133,15 +136,23 @@ final class NetnsHost extends LocalHost {
     @Override
     public void start(NodeId node) {
         start(node, Map.of());
-        Map<Address, Address> targets = new HashMap<>();
-        Map<String, Address> there = Objects.requireNonNull(addresses.get(node));
-        Objects.requireNonNull(published.get(node))
-                .forEach(
-                        (port, door) -> targets.put(door, Objects.requireNonNull(there.get(port))));
-        RunPreferences.of(spec.systemOf(node)).unprotectedPorts().stream()
-                .map(there::get)
-                .forEach(targets.values()::remove);
-        doors.put(node, new Doors(network().relay(), targets, () -> life(node) != Life.DEAD));
+        Map<Address, Doors.Target> targets = new HashMap<>();
+        findClientRoutes(node)
+                .forEach((door, port) ->
+                        targets.put(door, new RelayedPort(network().relay(), port)));
+        doors.put(node, new Doors(targets, () -> life(node) != Life.DEAD));
+    }
+
+    private record RelayedPort(Path relay, Address port) implements Doors.Target {
+        @Override
+        public void requireListener() throws IOException {
+            Splice.close(Relay.connect(relay, port));
+        }
+
+        @Override
+        public void serve(SocketChannel client) throws IOException {
+            Splice.run(client, Relay.connect(relay, port));
+        }
     }
 
     /// Starts a process in the network, where `nsenter` reports its id. Its files in memory disappear with the network.

@@ -27,7 +27,7 @@ public record JavaRuntime(Optional<Path> installed) {
     private static final Map<String, String> LOADERS =
             Map.of("amd64", "/lib64/ld-linux-x86-64.so.2", "aarch64", "/lib/ld-linux-aarch64.so.1");
 
-    /// Whether a command, a variable or a file of the launch names this JVM's runtime.
+    /// Whether a command, a variable or a file of the launch names this JVM's `java`.
     public static boolean isNeededBy(Launch launch) {
         return LaunchFiles.listTexts(launch).anyMatch(JavaRuntime::isNamedIn);
     }
@@ -60,7 +60,8 @@ public record JavaRuntime(Optional<Path> installed) {
 
     /// Returns the feature version of a Java, such as 21; 0 if the program does not run.
     private static int readVersion(Shell shell, Path java) throws IOException {
-        Shell.Exit exit = run(shell, java.toString(), "-version");
+        // Without that option, the JVM would leave a directory in /tmp.
+        Shell.Exit exit = run(shell, java.toString(), "-XX:-UsePerfData", "-version");
         Matcher version = PRINTED_VERSION.matcher(exit.errors() + exit.output());
         return exit.code() == 0 && version.find() ? Integer.parseInt(version.group(1)) : 0;
     }

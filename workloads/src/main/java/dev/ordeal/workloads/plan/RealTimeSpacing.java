@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
@@ -30,7 +31,7 @@ final class RealTimeSpacing {
 
     private static final long MAX_GAP_NANOS = 1_250 * MILLI;
 
-    /// What Docker, or the command that starts an attached node, adds to a restart.
+    /// What Docker, SSH, or the command that starts an attached node, adds to a restart.
     private static final long RESTART_OVERHEAD_NANOS = 500 * MILLI;
 
     private static final int ROUNDS = 3;
@@ -56,7 +57,8 @@ final class RealTimeSpacing {
     RealTimeSpacing(RunSpec spec, long endNanos, RandomGenerator random) {
         TestedSystem system = KnownSystems.named(spec.system()).orElseThrow();
         boolean hasOverhead =
-                spec.cluster() == ClusterKind.DOCKER || spec.cluster() == ClusterKind.ATTACH;
+                Set.of(ClusterKind.DOCKER, ClusterKind.SSH, ClusterKind.ATTACH)
+                        .contains(spec.cluster());
         this.nodes = system.services(spec.nodes()).nodes();
         this.restartNanos =
                 system.restartTime().toNanos() + (hasOverhead ? RESTART_OVERHEAD_NANOS : 0);

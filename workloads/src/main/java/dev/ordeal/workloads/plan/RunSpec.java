@@ -62,6 +62,9 @@ public record RunSpec(
         PROCESS,
         NETNS,
         DOCKER,
+
+        /// Hosts that `ssh` reaches. Which ones is no part of a plan.
+        SSH,
         /// Java programs in one JVM, in virtual time.
         JVM,
         /// Programs of any kind, each on a simulated machine, in virtual time.

@@ -40,7 +40,8 @@ final class SpecValidation {
                 "the fault upgrade needs --upgrade-from");
         require(
                 spec.upgradeFrom() == null
-                        || !Set.of(ClusterKind.SIM, ClusterKind.ATTACH).contains(spec.cluster()),
+                        || !Set.of(ClusterKind.SIM, ClusterKind.SSH, ClusterKind.ATTACH)
+                                .contains(spec.cluster()),
                 "--cluster %s cannot replace the programs of its nodes: for an upgrade, use --cluster virtual"
                         .formatted(spec.cluster().word()));
         boolean cuts = faults.stream().anyMatch(Partition.class::isInstance);

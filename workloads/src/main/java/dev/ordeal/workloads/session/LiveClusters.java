@@ -14,6 +14,7 @@ import dev.ordeal.nemesis.netns.NetnsCluster;
 import dev.ordeal.nemesis.process.ProcessCluster;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.simulated.Tuning;
+import dev.ordeal.nemesis.ssh.SshCluster;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.RunPreferences;
@@ -65,6 +66,7 @@ public final class LiveClusters {
                                     .map(launcher -> DockerCluster.create(spec, loop, launcher))
                                     .orElseGet(() -> DockerCluster.create(spec, loop))
                             : DockerCluster.create(spec, loop);
+            case SSH -> SshCluster.create(spec, loop);
             case JVM -> JvmCluster.create(spec, loop);
             case VIRTUAL ->
                     LinuxCluster.create(spec, loop, LinuxCluster.Addresses.fitting(spec.system()));

@@ -1,6 +1,8 @@
 package dev.ordeal.workloads.session;
 
+import dev.ordeal.nemesis.ssh.SshTarget;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -9,6 +11,8 @@ import java.util.stream.Stream;
 public final class Program {
     /// Words that mean the same to a shell without quotes.
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9_@%+=:,./-]+");
+
+    private static final Set<String> RUNS_STORED_PLAN = Set.of("replay", "retest", "shrink");
 
     private Program() {}
 
@@ -19,8 +23,20 @@ public final class Program {
 
     /// The command line that runs this program with these arguments. A shell reads it as they are, also if they have spaces.
     public static String command(List<String> arguments) {
-        Stream<String> words = Stream.concat(Stream.of(name()), arguments.stream());
+        Stream<String> words =
+                Stream.of(List.of(name()), arguments, listHostsOption(arguments))
+                        .flatMap(List::stream);
         return words.map(Program::quoted).collect(Collectors.joining(" "));
+    }
+
+    /// A stored plan names no host, so a command that runs one gets the hosts that this process was given.
+    private static List<String> listHostsOption(List<String> arguments) {
+        String hosts = System.getProperty(SshTarget.PROPERTY);
+        return hosts != null
+                        && !arguments.isEmpty()
+                        && RUNS_STORED_PLAN.contains(arguments.getFirst())
+                ? List.of("--hosts", hosts)
+                : List.of();
     }
 
     public static String command(Object... arguments) {

@@ -1,8 +1,11 @@
 package dev.ordeal.cli.doctor;
 
 import dev.ordeal.cli.doctor.Requirement.State;
+import dev.ordeal.cli.terminal.HostsOption;
 import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.ResultsOption;
+import dev.ordeal.nemesis.ssh.HostTrial;
+import dev.ordeal.nemesis.ssh.SshTarget;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.session.ExitCode;
@@ -15,14 +18,16 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "doctor",
-        description = "Reports what works on this machine, and how to install what is missing.",
+        description =
+                "Reports what works on this machine, or on --hosts, and how to install what is missing.",
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:Ordeal can run here, even if optional tools are missing",
-            "255:no cluster can run"
+            "255:no cluster can run, or one of the hosts cannot run nodes"
         })
 public final class DoctorCommand extends OrdealCommand {
     @Mixin private ResultsOption results;
+    @Mixin private HostsOption hosts;
 
     @Option(
             names = "--quick",
@@ -31,6 +36,10 @@ public final class DoctorCommand extends OrdealCommand {
 
     @Override
     public Integer call() {
+        if (hosts.isGiven()) {
+            return HostsReport.print(
+                    HostTrial.examine(SshTarget.requireConfigured(), err()::println), out());
+        }
         List<Requirement> requirements = new ArrayList<>(new MachineCheck().all(results.folder()));
         if (!quick) {
             Systems.named(RunSpec.DEFAULT_SYSTEM)

@@ -7,6 +7,7 @@ import dev.ordeal.checker.io.TextFiles;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.cli.check.Rejudging;
 import dev.ordeal.cli.run.MergedShards;
+import dev.ordeal.cli.terminal.HostsOption;
 import dev.ordeal.cli.terminal.Interrupt;
 import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.PluginsOption;
@@ -117,6 +118,7 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
 
     @Mixin private ShardOption shard;
     @Mixin private ResultsOption results;
+    @Mixin HostsOption hosts;
     @Mixin PluginsOption plugins;
 
     @Override

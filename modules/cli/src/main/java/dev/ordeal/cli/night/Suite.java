@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
@@ -34,6 +35,7 @@ record Suite(
         Retention keep,
         Map<String, Known> known,
         List<Campaign> campaigns) {
+    private static final String HOSTS = "hosts";
     private static final int MANY = 1_000_000;
     private static final long GIGABYTE = 1_000_000_000L;
 
@@ -101,6 +103,16 @@ record Suite(
             String example = "campaigns: {search: {explore: register, system: ordeal.yaml}}";
             all.problem("campaigns", "there is no campaign: write  " + example);
         }
+        if (campaigns.stream()
+                        .map(campaign -> campaign.option(HOSTS))
+                        .filter(Objects::nonNull)
+                        .distinct()
+                        .count()
+                > 1) {
+            all.problem(
+                    "campaigns",
+                    "all campaigns of a night must have the same hosts: write a suite for each set of hosts");
+        }
         all.nothingElse();
         return new Suite(
                 name,
@@ -162,7 +174,9 @@ record Suite(
         Map<String, List<String>> options = new LinkedHashMap<>();
         for (String key : section.keys()) {
             if (!Set.of("weight", "runs", kind.key()).contains(key)) {
-                options.put(key, texts(section, key));
+                List<String> values = texts(section, key);
+                // A list of hosts is one cluster, and no list of alternatives.
+                options.put(key, key.equals(HOSTS) ? List.of(String.join(",", values)) : values);
             }
         }
         return new Campaign(name, kind, weight, runs, texts(section, kind.key()), options);

@@ -4,6 +4,7 @@ import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.cli.terminal.BinaryOutput;
 import dev.ordeal.cli.terminal.Clusters;
+import dev.ordeal.cli.terminal.HostsOption;
 import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.cli.terminal.RunPath;
@@ -123,6 +124,7 @@ public final class ReplayCommand extends OrdealCommand {
     private @Nullable String at;
 
     @Mixin private DiskOption disk;
+    @Mixin private HostsOption hosts;
     @Mixin private RecordOptions record;
 
     @Override
@@ -156,6 +158,13 @@ public final class ReplayCommand extends OrdealCommand {
         ClusterKind kind = recorded.spec().cluster();
         if (cluster != null) {
             kind = Clusters.kind(cluster, ClusterKind.values());
+        }
+        HostsOption.requireIfNeeded(kind);
+        if (hosts.isGiven() && kind != ClusterKind.SSH) {
+            record.messages()
+                    .printf(
+                            "note: the cluster is %s; to use the hosts, add --cluster ssh%n",
+                            kind.word());
         }
         String onCluster = cluster == null ? "" : " --cluster " + cluster;
         if (debug != null && kind.isVirtual()) {

@@ -1,6 +1,7 @@
 package dev.ordeal.cli.run;
 
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.cli.terminal.HostsOption;
 import dev.ordeal.cli.terminal.Interrupt;
 import dev.ordeal.cli.terminal.JobSummary;
 import dev.ordeal.cli.terminal.OrdealCommand;
@@ -65,11 +66,14 @@ public final class RetestCommand extends OrdealCommand {
 
     @Mixin private RetestOptions options;
     @Mixin private ResultsOption results;
+    @Mixin HostsOption hosts;
     @Mixin private PluginsOption plugins;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         Map<Path, Regression> findings = findings();
+        findings.values()
+                .forEach(finding -> HostsOption.requireIfNeeded(finding.plan().spec().cluster()));
         List<ExitCode> codes = new ArrayList<>();
         StringBuilder summary = new StringBuilder("### Regression tests\n\n");
         Cancellation cancellation = new Cancellation();

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import dev.ordeal.cli.terminal.Choices;
 import dev.ordeal.cli.terminal.Clusters;
 import dev.ordeal.cli.terminal.Durations;
+import dev.ordeal.cli.terminal.HostsOption;
 import dev.ordeal.cli.terminal.MasterOption;
 import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.PluginsOption;
@@ -272,6 +273,7 @@ public final class RunCommand extends OrdealCommand {
                 "process: as local processes.",
                 "netns: as local processes, each in its own network namespace (Linux).",
                 "docker: in containers.",
+                "ssh: on the hosts of --hosts.",
                 "attach: they are already running.",
                 "sim: a deterministic simulation of a system that is written for it, as ordeal-raft is. A seed repeats the run byte for byte.",
                 "simulation, or virtual: a deterministic simulation of unmodified programs (Linux).",
@@ -293,6 +295,7 @@ public final class RunCommand extends OrdealCommand {
     @Mixin private UpgradeOption upgrade;
 
     @Mixin private DiskOption disk;
+    @Mixin private HostsOption hosts;
     @Mixin private SystemOptions systemOptions;
 
     @Option(
@@ -570,6 +573,7 @@ public final class RunCommand extends OrdealCommand {
             RunChoices choices = listChoices(systemName);
             String requested = requireNonNullElse(choices.faults(), faults);
             ClusterKind kind = chooseCluster(systemName, tested, requested);
+            hosts.requireFor(kind);
             TestedSystem running = kind.running(tested);
             Integer chosenNodes = choices.nodes();
             Services services =

@@ -2,6 +2,7 @@ package dev.ordeal.cli.run;
 
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.cli.terminal.Choices;
+import dev.ordeal.cli.terminal.HostsOption;
 import dev.ordeal.cli.terminal.Interrupt;
 import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.PluginsOption;
@@ -119,6 +120,7 @@ public final class ShrinkCommand extends OrdealCommand {
 
     @Mixin private RuleOptions rules;
     @Mixin private ResultsOption results;
+    @Mixin HostsOption hosts;
     @Mixin PluginsOption plugins;
 
     @Override
@@ -131,6 +133,7 @@ public final class ShrinkCommand extends OrdealCommand {
             WrongArgument.when(
                     kind == ClusterKind.ATTACH,
                     "a run on attached nodes cannot be shrunk, because each try needs new nodes: let Ordeal start them, with --cluster virtual, process, netns or docker");
+            HostsOption.requireIfNeeded(kind);
             return onRealNodes(given, recordedBug(given).orElse(null));
         }
         if (isElsewhere) {

@@ -2,6 +2,7 @@ package dev.ordeal.cli.run;
 
 import dev.ordeal.cli.terminal.Choices;
 import dev.ordeal.cli.terminal.Clusters;
+import dev.ordeal.cli.terminal.HostsOption;
 import dev.ordeal.cli.terminal.Interrupt;
 import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.ResultsOption;
@@ -94,6 +95,7 @@ public final class TryCommand extends OrdealCommand {
     private boolean isRaw;
 
     @Mixin private ResultsOption results;
+    @Mixin private HostsOption hosts;
 
     @Option(
             names = {"-h", "--help"},
@@ -147,6 +149,7 @@ public final class TryCommand extends OrdealCommand {
                 cluster.equals(Clusters.AUTO)
                         ? RunCommand.defaultCluster(tested)
                         : Clusters.kind(cluster, ClusterKind.values());
+        hosts.requireFor(kind);
         int nodes = kind.running(tested).usualNodes();
         boolean needsOtherKey =
                 tested.ownLoad(name).stream()

@@ -36,6 +36,7 @@ final class KeyIndexTest {
     /// The sections that explain a top-level key, and the keys inside it.
     private static final Map<String, String> SECTIONS =
             Map.ofEntries(
+                    entry("ssh", "hosts.md#programs"),
                     entry("attach", "attach.md#a-system-that-is-already-running"),
                     entry("availability", "valid.md#availability-during-faults"),
                     entry(

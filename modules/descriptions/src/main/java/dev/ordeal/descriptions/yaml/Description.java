@@ -79,6 +79,7 @@ final class Description {
     final ChecksSection checks;
     final @Nullable DatabaseSection database;
     final @Nullable DescribedImage image;
+    final SshSection ssh;
 
     /// @throws InvalidSystemException with all problems of the file
     static Description read(Path file) {
@@ -192,6 +193,7 @@ final class Description {
                 all.section("docker")
                         .map(section -> DescribedImage.read(section, here))
                         .orElse(null);
+        ssh = SshSection.read(all, here);
         inherit = inherit();
         run = RunKeys.read(all);
         for (ServiceReader.Chore chore : chores) {

@@ -12,7 +12,7 @@ import java.util.Optional;
 /// The keys `cluster`, `date` and `secrets`.
 record RunKeys(Optional<String> cluster, Optional<LocalDate> date, Map<String, Boolean> secrets) {
     private static final List<String> CLUSTERS =
-            List.of("virtual", "attach", "process", "netns", "docker", "one-jvm");
+            List.of("virtual", "attach", "process", "netns", "docker", "ssh", "one-jvm");
 
     /// The certificates of stubs are valid in these years, also under clock faults.
     private static final int FIRST_YEAR = 2001;

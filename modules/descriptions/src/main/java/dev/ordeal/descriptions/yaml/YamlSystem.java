@@ -30,6 +30,7 @@ import dev.ordeal.nemesis.system.FaultDefinition;
 import dev.ordeal.nemesis.system.FormsCluster;
 import dev.ordeal.nemesis.system.GracefulStop;
 import dev.ordeal.nemesis.system.HttpStatuses;
+import dev.ordeal.nemesis.system.InstalledOnHosts;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.LogInvariant;
 import dev.ordeal.nemesis.system.LogRules;
@@ -73,6 +74,7 @@ class YamlSystem extends DescribedSystem
                 DescribedRequests,
                 HttpStatuses,
                 ContainerImage,
+                InstalledOnHosts,
                 DataFiles,
                 DefinesFaults,
                 Explorable,
@@ -320,6 +322,16 @@ class YamlSystem extends DescribedSystem
     @Override
     public Optional<Path> userDirectory() {
         return Optional.of(description.here);
+    }
+
+    @Override
+    public List<Path> uploads() {
+        return description.ssh.uploads();
+    }
+
+    @Override
+    public List<String> installCommand() {
+        return description.ssh.install();
     }
 
     @Override

@@ -202,11 +202,13 @@ public final class LiveCluster implements Cluster {
                                     && !CallsOutside.of(spec.system()).isEmpty()) {
                                 throw new ClusterException(OutsideServices.NEEDS_VIRTUAL);
                             }
-                            if (!host.hasContainers()) {
+                            if (host.runsLocalPrograms()) {
                                 Optional<String> why = spec.system().whyNotInstalled();
                                 if (why.isPresent()) {
                                     throw new ClusterException(why.get());
                                 }
+                            }
+                            if (!host.hasContainers()) {
                                 spec.systems().forEach(LiveCluster::download);
                             }
                             disks.removeOrphans();

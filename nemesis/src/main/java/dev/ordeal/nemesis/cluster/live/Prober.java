@@ -160,7 +160,8 @@ record Prober(TestedSystem system, NodeHost host, DesiredState desired) {
         while (true) {
             long took = roundTrip(link, LATE_PING_WAIT);
             boolean answered = took != NEVER;
-            boolean asExpected = answered ? took >= least && took - least <= more : least > 0;
+            boolean asExpected =
+                    answered ? took >= least && took - least - slackNanos(link) <= more : least > 0;
             if ((asExpected && answered) || leftOf(PATIENCE, began).isNegative()) {
                 return new Finding(asExpected, link.toString(), described(took, LATE_PING_WAIT));
             }
@@ -174,7 +175,8 @@ record Prober(TestedSystem system, NodeHost host, DesiredState desired) {
         long began = System.nanoTime();
         while (true) {
             long took = roundTrip(link, PING_WAIT);
-            boolean waited = took >= Math.min(downNanos / 2, PING_WAIT.toNanos());
+            boolean waited =
+                    took - slackNanos(link) >= Math.min(downNanos / 2, PING_WAIT.toNanos());
             if (waited || leftOf(LOOK.minus(PING_WAIT), began).isNegative()) {
                 return new Finding(waited, link.toString(), described(took, PING_WAIT));
             }
@@ -202,8 +204,14 @@ record Prober(TestedSystem system, NodeHost host, DesiredState desired) {
         return new Finding(true, node.name(), "connections broke in the middle of a request");
     }
 
+    /// The time that a ping may take without any fault. It is twice the usual time, because real networks vary.
+    private long slackNanos(Link link) {
+        return 2 * host.usualRoundTripNanos(link);
+    }
+
     /// The system sends the ping if it can; otherwise we open a connection.
-    private boolean ping(Link link, String token, Duration wait) throws IOException {
+    private boolean ping(Link link, String token, Duration usualWait) throws IOException {
+        Duration wait = usualWait.plusNanos(slackNanos(link));
         return system instanceof LinkEcho echo
                 ? echo.ping(host.outside(link.from()), link.to(), token, wait)
                 : host.reaches(link, wait);

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.cluster.live;
 
+import static java.util.stream.Collectors.toMap;
 import static java.util.stream.Collectors.toSet;
 
 import dev.ordeal.nemesis.NodeId;
@@ -18,6 +19,7 @@ import dev.ordeal.nemesis.cluster.logs.Assertions;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -109,6 +111,15 @@ public abstract class PublishedHost<T> implements NodeHost {
                 .ports()
                 .forEach(port -> ports.put(port.name(), new Address(ip, port.number())));
         return ports;
+    }
+
+    /// Maps the published ports of a node to its own addresses. It leaves out the ports that only other nodes may reach.
+    protected final Map<Address, Address> findClientRoutes(NodeId node) {
+        Set<String> unprotected = RunPreferences.of(spec.systemOf(node)).unprotectedPorts();
+        Placement inside = inside(node);
+        return Objects.requireNonNull(published.get(node)).entrySet().stream()
+                .filter(port -> !unprotected.contains(port.getKey()))
+                .collect(toMap(Map.Entry::getValue, port -> inside.address(port.getKey())));
     }
 
     protected final Path directory(NodeId node) {
@@ -241,6 +252,11 @@ public abstract class PublishedHost<T> implements NodeHost {
         return placement(node, published, published.get(node), directory(node), null);
     }
 
+    /// Whether the nodes have the files of the system's image instead of those of their machine.
+    protected boolean runsInImage() {
+        return hasContainers();
+    }
+
     /// The placement of a node in one of its views: the addresses of all, where it is to listen (null: there is no such node), its folder,
     /// and the file with changing addresses, if it has one.
     protected final Placement placement(
@@ -260,7 +276,7 @@ public abstract class PublishedHost<T> implements NodeHost {
                 listen,
                 directory,
                 routes,
-                hasContainers(),
+                runsInImage(),
                 !started.containsKey(node));
     }
 }

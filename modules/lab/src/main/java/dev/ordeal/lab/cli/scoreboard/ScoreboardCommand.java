@@ -339,6 +339,7 @@ public final class ScoreboardCommand implements Callable<Integer>, BugSearch.Com
             case PROCESS -> new ClusterHunt(ClusterKind.PROCESS, results, ignored);
             case NETNS -> new ClusterHunt(ClusterKind.NETNS, results, ignored);
             case DOCKER -> new ClusterHunt(ClusterKind.DOCKER, results, ignored);
+            case SSH -> new ClusterHunt(ClusterKind.SSH, results, ignored);
             case JVM -> new ClusterHunt(ClusterKind.JVM, results, ignored);
             case JVMS -> new ClusterHunt(ClusterKind.JVMS, results, ignored);
             case VIRTUAL -> new ClusterHunt(ClusterKind.VIRTUAL, results, ignored);

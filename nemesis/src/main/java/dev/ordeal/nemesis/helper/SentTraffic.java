@@ -1,7 +1,6 @@
-package dev.ordeal.nemesis.docker;
+package dev.ordeal.nemesis.helper;
 
 import dev.ordeal.nemesis.NodeId;
-import dev.ordeal.nemesis.helper.HelperProcess;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
@@ -9,27 +8,27 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Whether one container sends packets of its own to its peers. Its helper notices only the first packet to each
+/// Whether one node sends packets of its own to its peers. Its helper notices only the first packet to each
 /// address after a request, so a count is the number of intervals between requests that had traffic. Not thread-safe.
-final class SentTraffic {
+public final class SentTraffic {
     private final Map<NodeId, Long> counts = new HashMap<>();
 
     /// The addresses that the helper watches, and whose they are.
     private Map<String, NodeId> watched = Map.of();
 
-    void helperHasEnded() {
+    public void helperHasEnded() {
         watched = Map.of();
     }
 
     /// Tells the helper the peers' addresses, if they have changed.
-    void watch(HelperProcess helper, Map<String, NodeId> peers) {
+    public void watch(HelperProcess helper, Map<String, NodeId> peers) {
         if (!peers.equals(watched)) {
             collect(helper, peers);
         }
     }
 
     /// The count for each peer; none if the kernel has never let a helper watch.
-    Map<NodeId, Long> counts(@Nullable HelperProcess helper) {
+    public Map<NodeId, Long> counts(@Nullable HelperProcess helper) {
         if (helper != null && !helper.isBroken() && !watched.isEmpty()) {
             collect(helper, watched);
         }

@@ -1,0 +1,410 @@
+package dev.ordeal.nemesis.ssh;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.ordeal.checker.history.Incident;
+import dev.ordeal.nemesis.Link;
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.client.Client;
+import dev.ordeal.nemesis.client.Completion;
+import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.cluster.EventLoop;
+import dev.ordeal.nemesis.cluster.JavaServer;
+import dev.ordeal.nemesis.cluster.ProbeResult;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
+import dev.ordeal.nemesis.fault.ClockError;
+import dev.ordeal.nemesis.fault.Impairment;
+import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.system.Launch;
+import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.Shell;
+import dev.ordeal.nemesis.system.TestedSystem;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Nodes on [ThreeHosts], without a load. After each test the hosts must be as they were.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+final class SshHostIT {
+    private static final NodeId N1 = new NodeId("n1");
+    private static final NodeId N2 = new NodeId("n2");
+    private static final NodeId N3 = new NodeId("n3");
+    private static final String SECRET = "kept-out-of-command-lines";
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    /// Sends back what it gets. It leaves a daemon and a temporary file, as real servers do.
+    private static final String ECHO =
+            """
+            #!/usr/bin/perl
+            use IO::Socket::INET;
+            system "setsid -f sleep 999; touch /tmp/scratch /dev/shm/scratch; echo started >> data/starts";
+            $listener = IO::Socket::INET->new(LocalAddr => shift, Listen => 99, ReuseAddr => 1) or die;
+            $SIG{CHLD} = 'IGNORE';
+            print STDERR "serving as user $<\n";
+            while (1) {
+                $client = $listener->accept or next;
+                unless (fork) { print $client $bytes while sysread $client, $bytes, 65536; exit }
+                close $client;
+            }
+            """;
+
+    private final EventLoop loop = new EventLoop();
+    private ThreeHosts hosts;
+    private Path program;
+
+    /// Its port is that of another service on each host.
+    private record Echo(Path program, UnaryOperator<Launch> change) implements TestedSystem {
+        @Override
+        public String name() {
+            return "echo";
+        }
+
+        @Override
+        public List<Port> ports() {
+            return List.of(new Port(CLIENT, 2379));
+        }
+
+        @Override
+        public Launch launch(Placement node) {
+            return change.apply(
+                    Launch.of("" + program, "" + node.listen(CLIENT))
+                            .bring(program)
+                            .env("TOKEN", SECRET));
+        }
+
+        @Override
+        public Client open(Placement node, long process) {
+            return (operation, timeout) -> new Completion.Failed("nobody asks");
+        }
+    }
+
+    @BeforeAll
+    void startHosts(@TempDir Path folder) throws IOException {
+        hosts = new ThreeHosts(folder.resolve("hosts"));
+        program = Files.writeString(folder.resolve("echo.pl"), ECHO);
+        assertThat(program.toFile().setExecutable(true)).isTrue();
+        System.setProperty(SshConnection.COMMAND_PROPERTY, hosts.sshCommand());
+    }
+
+    @AfterEach
+    void requireCleanHosts() {
+        hosts.awaitUntouched();
+    }
+
+    @AfterAll
+    void stopHosts() throws IOException {
+        System.clearProperty(SshConnection.COMMAND_PROPERTY);
+        System.clearProperty(SshTarget.PROPERTY);
+        hosts.close();
+    }
+
+    private ClusterSpec specify(int nodes, Path directory) {
+        return new ClusterSpec(nodes, directory, new Echo(program, launch -> launch));
+    }
+
+    private LiveCluster start(String targets, ClusterSpec spec) {
+        System.setProperty(SshTarget.PROPERTY, targets);
+        LiveCluster cluster = SshCluster.create(spec, loop);
+        try {
+            loop.runUntil(cluster.start());
+            return cluster;
+        } catch (RuntimeException e) {
+            cluster.close();
+            throw e;
+        }
+    }
+
+    private void requireProbe(LiveCluster cluster, Injection injection, boolean isInForce) {
+        ProbeResult probe = loop.runUntil(cluster.probe(injection, isInForce));
+        assertThat(probe.asExpected()).as("%s: %s", injection, probe.evidence()).isTrue();
+    }
+
+    private void strikeAndHeal(LiveCluster cluster, Injection injection) {
+        loop.runUntil(cluster.strike(injection));
+        requireProbe(cluster, injection, true);
+        loop.runUntil(cluster.heal(injection));
+        requireProbe(cluster, injection, false);
+    }
+
+    private static Injection isolateN2() {
+        return new Injection.Cut(
+                Set.of(new Link(N1, N2), new Link(N2, N1), new Link(N3, N2), new Link(N2, N3)));
+    }
+
+    private static String runAt(LiveCluster cluster, NodeId node, String script)
+            throws IOException {
+        Path directory = cluster.host().seenByCommands(node).directory();
+        return cluster.host()
+                .shell(node)
+                .run(new Shell.Job(List.of("sh", "-c", script), Map.of(), directory), LIMIT)
+                .requireSuccess();
+    }
+
+    @Test
+    @Tag("landing")
+    void faultsHitOnlyTheNodesAndNothingIsLeft(@TempDir Path directory) throws IOException {
+        try (LiveCluster cluster = start(ThreeHosts.ALL, specify(3, directory).withClocks())) {
+            strikeAndHeal(cluster, new Injection.Cut(Set.of(new Link(N2, N1))));
+            strikeAndHeal(cluster, new Injection.Killed(Set.of(N2)));
+            strikeAndHeal(cluster, new Injection.Paused(Set.of(N3)));
+            strikeAndHeal(
+                    cluster,
+                    new Injection.ClockSkew(ClockError.JUMP, 100, new TreeSet<>(Set.of(N2))));
+            assertThat(runAt(cluster, N2, "echo $(hostname) $TOKEN $(id -u) $(cat data/starts)"))
+                    .isEqualTo("n2 " + SECRET + " 4711 started started");
+            assertThat(hosts.run("ps -ww -e -o args")).contains("echo.pl").doesNotContain(SECRET);
+
+            loop.runUntil(cluster.strike(isolateN2()));
+            loop.runUntil(cluster.strike(new Injection.Paused(Set.of(N3))));
+            assertThat(hosts.runOn("b", "bash -c 'cat < /dev/tcp/192.168.77.3/2379'"))
+                    .isEqualTo("here");
+        }
+        hosts.requireUntouched();
+        assertThat(directory.resolve("n1/node.log")).hasContent("serving as user 0");
+        assertThat(directory.resolve("n2/data/starts")).hasContent("started\nstarted");
+        assertThat(
+                        Long.parseLong(
+                                Files.readString(directory.resolve("n3/monotonic-ahead")).strip()))
+                .isBetween(
+                        Duration.ofDays(1).minusSeconds(5).toNanos(),
+                        Duration.ofDays(1).plusSeconds(5).toNanos());
+    }
+
+    @Test
+    void delayAndLossWorkAlsoBetweenNodesOfOneHost(@TempDir Path directory) {
+        try (LiveCluster cluster = start("b,c", specify(3, directory))) {
+            TreeSet<Link> links = new TreeSet<>(Set.of(new Link(N1, N2), new Link(N1, N3)));
+            strikeAndHeal(cluster, new Injection.Impaired(Impairment.SLOW_LINK, 100, links));
+            strikeAndHeal(cluster, new Injection.Impaired(Impairment.LOSSY, 100, links));
+        }
+    }
+
+    @Test
+    void twoRunsOnTheSameHostsDoNotFeelEachOthersFaults(@TempDir Path directory) {
+        try (LiveCluster one = start(ThreeHosts.ALL, specify(3, directory.resolve("one")));
+                LiveCluster other = start(ThreeHosts.ALL, specify(3, directory.resolve("other")))) {
+            for (Injection injection :
+                    List.of(
+                            isolateN2(),
+                            new Injection.Paused(Set.of(N1)),
+                            new Injection.Killed(Set.of(N3)))) {
+                loop.runUntil(one.strike(injection));
+                requireProbe(one, injection, true);
+                requireProbe(other, injection, false);
+            }
+        }
+    }
+
+    /// The data is larger than the window of a channel.
+    @Test
+    void aClientThatWaitsForAPausedNodeBlocksNoOtherAndLosesNoByte(@TempDir Path directory)
+            throws Exception {
+        byte[] sent = new byte[20 << 20];
+        new Random(1).nextBytes(sent);
+        Injection pause = new Injection.Paused(Set.of(N1));
+        try (LiveCluster cluster = start("b", specify(2, directory));
+                Socket client =
+                        new Socket(
+                                InetAddress.getLoopbackAddress(),
+                                cluster.clientAddress(N1).port())) {
+            loop.runUntil(cluster.strike(pause));
+            FutureTask<byte[]> received = new FutureTask<>(client.getInputStream()::readAllBytes);
+            FutureTask<Boolean> sending =
+                    new FutureTask<>(() -> {
+                        client.getOutputStream().write(sent);
+                        client.shutdownOutput();
+                        return true;
+                    });
+            List.of(received, sending).forEach(Thread::startVirtualThread);
+            strikeAndHeal(cluster, new Injection.Killed(Set.of(N2)));
+            loop.runUntil(cluster.heal(pause));
+
+            assertThat(sending.get()).isTrue();
+            assertThat(Arrays.mismatch(received.get(), sent)).isEqualTo(-1);
+        }
+    }
+
+    @Test
+    void faultsOfFilesFollowNoLinkOutOfTheRun(@TempDir Path directory) throws IOException {
+        try (LiveCluster cluster = start("a", specify(1, directory))) {
+            var unused =
+                    runAt(
+                            cluster,
+                            N1,
+                            "echo mine > /run/own; ln -s /run/own data/link; ln -s /run data/folder");
+            loop.runUntil(cluster.strike(new Injection.Killed(Set.of(N1))));
+
+            assertThat(cluster.host().dataFiles(N1)).isEqualTo(Map.of("starts", 8L));
+            cluster.host().overwrite(N1, "starts", new byte[] {0, 1});
+            assertThat(cluster.host().read(N1, "starts")).containsExactly(0, 1);
+            for (String file : List.of("link", "folder/own")) {
+                assertThatThrownBy(() -> cluster.host().overwrite(N1, file, new byte[0]))
+                        .hasMessageContaining(file);
+            }
+            assertThat(cluster.host().wipe(N1)).isEqualTo(3);
+        }
+        assertThat(hosts.runOn("a", "cat /run/own")).isEqualTo("mine");
+    }
+
+    @Test
+    void aCommandIsKilledAtItsLimitAndTestCommandsReachTheNodes(@TempDir Path directory)
+            throws IOException {
+        try (LiveCluster cluster = start("b,c", specify(2, directory))) {
+            Shell clients = cluster.host().clientShell();
+            String ask = "exec 3<> /dev/tcp/n2/2379; echo hello >&3; head -n 1 <&3";
+            assertThat(
+                            clients.run(
+                                            new Shell.Job(
+                                                    List.of("bash", "-c", ask),
+                                                    Map.of(),
+                                                    Path.of("/")),
+                                            LIMIT)
+                                    .requireSuccess())
+                    .isEqualTo("hello");
+
+            Shell.Job endless =
+                    new Shell.Job(List.of("sh", "-c", "sleep 777; true"), Map.of(), Path.of("/"));
+            assertThat(clients.run(endless, Duration.ofMillis(500)).code())
+                    .isEqualTo(Shell.Exit.TIMED_OUT);
+            assertThat(
+                            ThreeHosts.await(
+                                    LIMIT, () -> !hosts.run("ps -e -o args").contains("sleep 777")))
+                    .isTrue();
+        }
+    }
+
+    private Incident awaitIncidentAfter(Runnable failure, Path directory) {
+        try (LiveCluster cluster = start(ThreeHosts.ALL, specify(3, directory))) {
+            CompletableFuture<Incident> incident = new CompletableFuture<>();
+            cluster.onIncident(incident::complete);
+            cluster.onNodeFailure(
+                    node -> incident.completeExceptionally(new AssertionError(node.sentence())));
+            loop.runUntil(cluster.strike(isolateN2()));
+            loop.runUntil(cluster.strike(new Injection.Paused(Set.of(N2))));
+            failure.run();
+            return loop.runUntil(incident);
+        }
+    }
+
+    @Test
+    void aHostCleansUpByItselfAfterItsConnectionFellSilent(@TempDir Path directory) {
+        try {
+            Incident incident =
+                    awaitIncidentAfter(
+                            () -> hosts.run("ip route add blackhole 192.168.77.2"), directory);
+
+            assertThat(incident.kind()).isEqualTo(Incident.Kind.HOST_LOST);
+            assertThat(incident.sentence())
+                    .isEqualTo("the SSH connection to b was lost (nothing came from it for 10 s)");
+            hosts.awaitUntouched();
+            assertThat(System.nanoTime() - incident.fromNanos())
+                    .isLessThan(Duration.ofSeconds(30).toNanos());
+        } finally {
+            var unused = hosts.run("ip route del blackhole 192.168.77.2");
+        }
+    }
+
+    @Test
+    void aKilledSessionIsAnIncident(@TempDir Path directory) {
+        assertThat(
+                        awaitIncidentAfter(
+                                        () ->
+                                                hosts.runOn(
+                                                        "b", "kill -9 $(pgrep -u tester -x sshd)"),
+                                        directory)
+                                .kind())
+                .isEqualTo(Incident.Kind.HOST_LOST);
+    }
+
+    @Test
+    void aKilledHelperTakesTheNodesWithIt(@TempDir Path directory) {
+        assertThat(
+                        awaitIncidentAfter(
+                                        () ->
+                                                hosts.runOn(
+                                                        "b",
+                                                        "kill -9 $(pgrep -o -x ordeal-helper)"),
+                                        directory)
+                                .kind())
+                .isEqualTo(Incident.Kind.HOST_LOST);
+    }
+
+    @Test
+    void theNextRunDeletesWhatACrashOfTheHostLeft(@TempDir Path directory) {
+        var unused =
+                hosts.runOn(
+                        "a",
+                        "mkdir -p /var/tmp/ordeal-host-crashed/nodes; touch /var/tmp/ordeal-host-crashed/locked");
+        start("a", specify(1, directory)).close();
+        hosts.requireUntouched();
+    }
+
+    @Test
+    void whatAHostLacksIsRefusedBeforeAnyNodeStarts(@TempDir Path directory) {
+        assertThatThrownBy(() -> start("b,impostor", specify(2, directory)))
+                .hasMessageStartingWith("the host impostor cannot be used: ")
+                .hasMessageContaining("Host key verification failed");
+        assertThatThrownBy(() -> start("b:/missing", specify(1, directory)))
+                .hasMessageContaining("Name another directory");
+        assertThatThrownBy(() -> start("a,b=192.168.77.254", specify(2, directory)))
+                .hasMessageContaining("cannot exchange UDP datagrams");
+        TestedSystem missing =
+                new Echo(program, launch -> launch.companion("other", List.of("no-such-program")));
+        assertThatThrownBy(() -> start("c", new ClusterSpec(1, directory, missing)))
+                .hasMessageStartingWith("the host c has no program no-such-program: install it");
+        assertThat(directory.resolve("n1/node.log")).doesNotExist();
+    }
+
+    @Test
+    void theTrialSaysWhichHostHasNoSudo() {
+        var unused =
+                hosts.runOn(
+                        "c",
+                        "cp /etc/sudoers /run/kept; sed 's/NOPASSWD: //' /run/kept > /etc/sudoers");
+        try {
+            assertThat(HostTrial.examine(SshTarget.parseAll("b,c"), note -> {}))
+                    .filteredOn(result -> !result.isMet())
+                    .singleElement()
+                    .satisfies(result ->
+                            assertThat(result.words())
+                                    .contains(
+                                            "the host c",
+                                            "a password is required",
+                                            "sudo without a password"));
+        } finally {
+            unused = hosts.runOn("c", "cat /run/kept > /etc/sudoers");
+        }
+    }
+
+    @Test
+    void aHostWithoutJavaGetsThatOfThisMachine(@TempDir Path directory) {
+        String home = System.getProperty("java.home");
+        var unused = hosts.runOn("c", "mount -t tmpfs none " + home);
+        try (LiveCluster cluster = start("c", new ClusterSpec(1, directory, new JavaServer()))) {
+            strikeAndHeal(cluster, new Injection.Killed(Set.of(N1)));
+        } finally {
+            unused = hosts.runOn("c", "umount " + home);
+        }
+        assertThat(directory.resolve("n1/node.log")).content().contains(JavaServer.GREETING);
+    }
+}
