@@ -26,6 +26,8 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.jsontype.NamedType;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.node.BooleanNode;
+import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -432,13 +434,14 @@ public final class PlanJson {
                             it.episodes,
                             new FaultRequests(it.requestedFaults, /* mayAddStrikes= */ false));
             return new Scenario(
-                    spec,
-                    conditions,
-                    it.deliveries,
-                    plan,
-                    it.disk,
-                    it.timing,
-                    RulesJson.read(it.rules));
+                            spec,
+                            conditions,
+                            it.deliveries,
+                            plan,
+                            it.disk,
+                            it.timing,
+                            RulesJson.read(it.rules))
+                    .enablingTriggers();
         } catch (JacksonException e) {
             throw new IllegalArgumentException(problem(e), e);
         }
@@ -470,6 +473,7 @@ public final class PlanJson {
         complete(plan.path("strikes"), "moment", NullNode.instance);
         complete(plan.path("strikes"), "trigger", NullNode.instance);
         complete(plan.path("strikes"), "primary", NullNode.instance);
+        completeTriggers(plan.path("strikes").findValues("trigger"));
         complete(plan.path("arrivals"), "retries", JSON.createArrayNode());
         completeEpisodes(plan);
         plan.putIfAbsent("timing", NullNode.instance);
@@ -491,6 +495,18 @@ public final class PlanJson {
             SpecJson.complete(spec);
         }
         return plan;
+    }
+
+    /// A trigger that a user writes needs only its event.
+    private static void completeTriggers(List<JsonNode> triggers) {
+        complete(triggers, "node", NullNode.instance);
+        complete(triggers, "nth", IntNode.valueOf(1));
+        for (String number : List.of("diskCalls", "delayNanos")) {
+            complete(triggers, number, IntNode.valueOf(0));
+        }
+        for (String flag : List.of("after", "inStart", "inRelay")) {
+            complete(triggers, flag, BooleanNode.FALSE);
+        }
     }
 
     private static void completeEpisodes(ObjectNode plan) {

@@ -283,6 +283,21 @@ public record Scenario(
         return new Scenario(spec, conditions, deliveries, plan, disk, other, rules);
     }
 
+    /// Returns a plan in which the triggers of the strikes can fire. In simulation they need a timing and no probes, which the plan of
+    /// a plain run lacks when a user adds a trigger to it.
+    public Scenario enablingTriggers() {
+        boolean isExact = timing != null && !rules.probes().sendsProbes();
+        if (isExact || spec.cluster() != RunSpec.ClusterKind.VIRTUAL || !hasTriggers()) {
+            return this;
+        }
+        return withTiming(timing == null ? Timing.CALM : timing)
+                .withRules(rules.with(ProbePlan.NONE));
+    }
+
+    public boolean hasTriggers() {
+        return plan.strikes().stream().anyMatch(strike -> strike.trigger() != null);
+    }
+
     public Scenario under(Conditions others) {
         return new Scenario(spec, others, deliveries, plan, disk, timing, rules);
     }

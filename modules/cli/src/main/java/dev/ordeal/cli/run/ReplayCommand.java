@@ -189,7 +189,10 @@ public final class ReplayCommand extends OrdealCommand {
                     options.debugging(
                             new SessionOptions.DebuggerStop(debug, at == null ? 0 : nanos(at)));
         }
-        Scenario scenario = record.rules.addTo(disk.applyTo(on(kind, recorded)));
+        Scenario scenario = record.rules.addTo(disk.applyTo(on(kind, recorded))).enablingTriggers();
+        WrongArgument.when(
+                scenario.hasTriggers() && scenario.timing() == null,
+                "a strike of this plan has a trigger, which needs --cluster virtual");
         if (recorded.disk() == DiskKind.STRICT
                 && !kind.hasDiskKinds()
                 && LiveClusters.needsDisks(recorded)) {

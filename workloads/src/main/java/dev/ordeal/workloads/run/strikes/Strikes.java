@@ -366,7 +366,7 @@ public final class Strikes {
     private CompletableFuture<Long> awaitTrigger(Strike strike, Trigger trigger) {
         finished.add(strike.id()); // The load is not extended for it.
         if (!cluster.isExact()) {
-            return skip(strike, "a trigger needs --cluster virtual, and a plan with a timing");
+            return skip(strike, "a trigger needs --cluster virtual");
         }
         return triggers.awaitReached(trigger, startedNanos + strike.atNanos())
                 .thenCompose(node -> {
