@@ -28,6 +28,9 @@ public final class ElectionRules {
     /// The rule that a leader was elected. It needs the records of all nodes.
     public static final String MAJORITY = "a leader has the votes of a majority";
 
+    /// The rule that no term has two leaders.
+    public static final String ONE_LEADER = "one leader a term";
+
     private static final Pattern ID = Pattern.compile("\\p{XDigit}+");
 
     private final ClusterFacts facts;
@@ -128,8 +131,12 @@ public final class ElectionRules {
                 NodeFact known = leaders.putIfAbsent(role.term(), leads);
                 if (known != null && !known.node().equals(node.node())) {
                     breaches.add(
-                            "one leader a term: %s and %s were both leader in term %s",
-                            known.node(), node.node(), role.term(), known, leads);
+                            ONE_LEADER + ": %s and %s were both leader in term %s",
+                            known.node(),
+                            node.node(),
+                            role.term(),
+                            known,
+                            leads);
                 }
             }
         }

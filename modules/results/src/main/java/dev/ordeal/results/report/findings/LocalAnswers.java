@@ -3,6 +3,8 @@ package dev.ordeal.results.report.findings;
 import static dev.ordeal.results.report.Descriptions.named;
 import static dev.ordeal.results.report.Descriptions.span;
 
+import dev.ordeal.checker.commit.NodeEvent;
+import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.results.record.RecordedLogs;
@@ -15,7 +17,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /// Finds operations that a node of a cluster answered without hearing from any other node.
 public record LocalAnswers(ReportedRun run) {
@@ -78,7 +83,7 @@ public record LocalAnswers(ReportedRun run) {
 
     public Optional<String> sentence(ChosenViolation violation) {
         return violation.lastOperations().stream()
-                .filter(this::isLocal)
+                .filter(operation -> isLocal(operation) && !isByOnlyLeader(operation, violation))
                 .max(
                         Comparator.comparingLong(operation ->
                                 operation.invokedNanos() - lastHeard(operation).orElseThrow()))
@@ -91,6 +96,47 @@ public record LocalAnswers(ReportedRun run) {
                                                 operation.returnedNanos()
                                                         - lastHeard(operation).orElseThrow()),
                                         roles(operation)));
+    }
+
+    /// Whether the node that answered was the only leader during the evidence, and missed none of its operations. Then its answer needed
+    /// no news from other nodes to be right. It may be the only voter, which rightly asks nobody.
+    private boolean isByOnlyLeader(Operation operation, ChosenViolation violation) {
+        String answerer = answerer(operation);
+        long sinceNanos = violation.sinceNanos();
+        Stream<String> laterLeaders =
+                run.timeline.leaders().stream()
+                        .filter(seen ->
+                                seen.atNanos() > sinceNanos && seen.atNanos() <= violation.atNanos)
+                        .flatMap(seen -> Stream.ofNullable(seen.leader()));
+        Set<String> leaders =
+                Stream.of(
+                                run.timeline.findLeaderAt(sinceNanos).stream(),
+                                laterLeaders,
+                                findElected(sinceNanos, violation.atNanos))
+                        .flatMap(nodes -> nodes)
+                        .collect(Collectors.toSet());
+        long heardNanos = lastHeard(operation).orElseThrow();
+        // The runner asks for the leader only now and then, so it may have missed a successor.
+        boolean missedOther =
+                violation.operations.stream()
+                        .anyMatch(other ->
+                                other.outcome() == Outcome.OK
+                                        && !answerer.equals(other.node())
+                                        && other.invokedNanos() > heardNanos
+                                        && other.returnedNanos() <= operation.returnedNanos());
+        return leaders.equals(Set.of(answerer)) && !missedOther;
+    }
+
+    /// Finds the nodes that have recorded their own election between two times.
+    private Stream<String> findElected(long fromNanos, long toNanos) {
+        return run.nodesOrLogged().stream()
+                .filter(node ->
+                        node.events().stream()
+                                .filter(event ->
+                                        event instanceof NodeEvent.Role role && role.leads())
+                                .mapToLong(event -> run.recorded(node.node(), event))
+                                .anyMatch(nanos -> nanos > fromNanos && nanos <= toNanos))
+                .map(NodeStreams::node);
     }
 
     /// What that node believed, and what another one had logged since.

@@ -6,6 +6,7 @@ import static dev.ordeal.results.report.Descriptions.span;
 
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.results.record.PowerLoss;
 import dev.ordeal.results.record.RecordedDisks;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.report.ReportedRun;
@@ -28,12 +29,23 @@ public record PowerFailures(ReportedRun run) {
                                 && line.atNanos() <= toNanos);
     }
 
+    private Stream<RecordedLogs.Line> findLines(Timeline.Strike strike) {
+        // The history notes a strike just after it has happened.
+        return between(strike.inForceNanos() - 1_000_000, strike.toNanos())
+                .filter(line -> strike.hits(line.node(), "power"));
+    }
+
+    /// Finds what a strike has undone on the disk of a node.
+    Stream<PowerLoss> findLosses(Timeline.Strike strike, String node) {
+        return findLines(strike)
+                .filter(line -> line.node().equals(node))
+                .flatMap(line -> line.undone().stream());
+    }
+
     /// A sentence with a leading space; empty if the strike destroyed nothing.
     public String losses(Timeline.Strike strike) {
-        // The history notes a strike just after it has happened.
         String losses =
-                between(strike.inForceNanos() - 1_000_000, strike.toNanos())
-                        .filter(line -> strike.hits(line.node(), "power"))
+                findLines(strike)
                         .map(line -> line.undone().orElseThrow().inWords() + " on " + line.node())
                         .collect(Collectors.joining("; "));
         return losses.isEmpty()

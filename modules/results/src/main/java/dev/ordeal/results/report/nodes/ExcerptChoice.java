@@ -3,6 +3,7 @@ package dev.ordeal.results.report.nodes;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.NodeFact;
+import dev.ordeal.checker.failure.FailureSite;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.Mentions;
@@ -125,6 +126,7 @@ final class ExcerptChoice {
                                             false)));
         }
         lines.sort(Item.BY_TIME);
+        dropRestOfCrashReport();
         appliedLines =
                 run.entries
                         .records()
@@ -140,6 +142,24 @@ final class ExcerptChoice {
                         .filter(message ->
                                 nodes.contains(message.from()) && nodes.contains(message.to()))
                         .toList();
+    }
+
+    /// Drops what a crash handler wrote after the lines that the evidence quotes, because a dump of its memory did not lead to the crash.
+    private void dropRestOfCrashReport() {
+        FailureSite site = violation.evidence().site();
+        if (site == null || site.alias() == null || violation.nodeFacts.isEmpty()) {
+            return;
+        }
+        String node = violation.nodeFacts.getFirst().node();
+        List<Item> earlier = before(node, violation.atNanos);
+        // Only the end of a long write is read, so the quoted lines may be missing.
+        List<Item> dump =
+                earlier.stream().anyMatch(this::isQuoted)
+                        ? earlier.stream().takeWhile(line -> !isQuoted(line)).toList()
+                        : earlier.stream()
+                                .takeWhile(line -> line.atNanos == earlier.getFirst().atNanos)
+                                .toList();
+        lines.removeAll(Set.copyOf(dump));
     }
 
     /// Call it once.
@@ -173,6 +193,7 @@ final class ExcerptChoice {
                                 ? RELATED
                                 : BACKGROUND));
         addElections();
+        SharedVoters.of(run, violation).ifPresent(this::addBallots);
         addLateMessages();
 
         List<Item> chosen =
@@ -345,12 +366,21 @@ final class ExcerptChoice {
                                 RELATED));
     }
 
-    /// Adds the late messages, and their arrivals: they may be far from what they have caused.
+    private void addBallots(SharedVoters voters) {
+        for (SharedVoters.Ballot ballot : voters.listBallots()) {
+            addLineAndLeadUp(ballot.voter(), ballot.atNanos(), ballot.line(), PROOF);
+        }
+    }
+
+    /// Adds the late messages, and their arrivals. They may be far from what they have caused, but one that arrived long before the
+    /// evidence gives way to the lines of its nodes, unless shrinking has kept it.
     private void addLateMessages() {
         for (LateArrival late : LateArrival.before(violation, run.messages())) {
             RecordedMessage message = late.message();
             Item sent = item(message);
-            add(sent, PROOF + 1);
+            boolean isOld = message.arrivalOrNever() < sinceNanos - RECENT_NANOS;
+            int rank = isOld && !run.triage().shrunk() ? BACKGROUND : PROOF + 1;
+            add(sent, rank);
             if (late.hasArrived()) {
                 add(
                         new Item(
@@ -360,7 +390,7 @@ final class ExcerptChoice {
                                 sent.source,
                                 "[" + late.sentence() + "]",
                                 false),
-                        PROOF + 1);
+                        rank);
             }
         }
     }

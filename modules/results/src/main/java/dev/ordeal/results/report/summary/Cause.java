@@ -12,7 +12,9 @@ import dev.ordeal.results.report.Descriptions;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.findings.LocalAnswers;
+import dev.ordeal.results.report.findings.LogDamage;
 import dev.ordeal.results.report.findings.PowerFailures;
+import dev.ordeal.results.report.nodes.SharedVoters;
 import dev.ordeal.results.report.requests.Damage;
 import dev.ordeal.results.report.requests.LastCalls;
 import dev.ordeal.results.report.requests.Proof;
@@ -58,6 +60,7 @@ public record Cause(
                         ? strikes.stream().filter(strike -> damage.distanceTo(strike) == 0).toList()
                         : strikes;
         PowerFailures power = new PowerFailures(run);
+        LogDamage logDamage = new LogDamage(run, violation);
         ListedFaults chosen =
                 !run.hasReplicas() || isNarrowed
                         ? ListedFaults.nearDamage(run, violation, candidates)
@@ -66,13 +69,14 @@ public record Cause(
                 chosen.shown().stream()
                         .map(strike ->
                                 Printable.line(
-                                        "At %s %s.%s%s"
+                                        "At %s %s.%s%s%s"
                                                 .formatted(
                                                         at(strike.fromNanos()),
                                                         strike.inWords(),
                                                         run.isApplication()
                                                                 ? FaultWords.outage(strike)
                                                                 : FaultWords.doubt(strike),
+                                                        logDamage.describeRemoval(strike),
                                                         power.losses(strike))))
                         .toList();
         return new Cause(
@@ -132,6 +136,7 @@ public record Cause(
                         || silence.isPresent();
         Stream<Optional<String>> ofNodes =
                 Stream.of(
+                        SharedVoters.of(run, violation).flatMap(SharedVoters::describe),
                         new PowerFailures(run).unsyncedWrite(violation),
                         run.isApplication()
                                 ? Optional.empty()

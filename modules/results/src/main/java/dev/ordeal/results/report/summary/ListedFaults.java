@@ -2,6 +2,7 @@ package dev.ordeal.results.report.summary;
 
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.ChosenViolation;
+import dev.ordeal.results.report.findings.LogDamage;
 import dev.ordeal.results.report.nodes.NodeMoment;
 import dev.ordeal.results.report.requests.Damage;
 import dev.ordeal.results.report.timeline.CoveredStrikes;
@@ -20,11 +21,14 @@ import java.util.stream.Stream;
 record ListedFaults(List<Timeline.Strike> shown, String remark) {
     static final int MAX_NEAR_DAMAGE = 3;
     private static final int MAX_AT_NODES = 4;
+    private static final int MIN_NEAREST = 2;
     private static final int MAX_SHRUNK = 12;
+    private static final String NEAREST = "; these are nearest to the evidence";
+    private static final String ANY = ", such as";
     private static final String MERGED = "; equal ones at the same time are listed once";
 
     /// For a replicated system: all strikes that shrinking kept, or else those that hit the nodes of the evidence or their
-    /// leaders.
+    /// leaders. The strikes that may have damaged a diverging log come first, however old they are.
     ///
     /// @param earlier the strikes that began before the violation
     static ListedFaults atNodes(
@@ -42,9 +46,10 @@ record ListedFaults(List<Timeline.Strike> shown, String remark) {
                                         || !Collections.disjoint(strike.targets(), nodes)
                                         || addsToOtherCut(strike, violation, earlier))
                         .toList();
+        List<Timeline.Strike> damaging = new LogDamage(run, violation).findSuspects(hits);
         Comparator<Timeline.Strike> order =
-                Comparator.comparing((Timeline.Strike strike) ->
-                                Boolean.FALSE.equals(strike.effective()))
+                Comparator.comparing((Timeline.Strike strike) -> !damaging.contains(strike))
+                        .thenComparing(strike -> Boolean.FALSE.equals(strike.effective()))
                         .thenComparing(strike -> !isCutDuringEvidence(strike, violation))
                         .thenComparing(strike ->
                                 !moments.isEmpty()
@@ -58,7 +63,12 @@ record ListedFaults(List<Timeline.Strike> shown, String remark) {
                                 .formatted(
                                         hits.isEmpty() ? "none" : hits.size(),
                                         String.join(" or ", nodes));
-        return first(isShrunk ? MAX_SHRUNK : MAX_AT_NODES, hits, order, violation, remark);
+        int count = isShrunk ? MAX_SHRUNK : Math.max(MAX_AT_NODES, damaging.size() + MIN_NEAREST);
+        String selection =
+                damaging.isEmpty()
+                        ? NEAREST
+                        : "; these may have damaged a diverging log, or are nearest to the evidence";
+        return first(count, hits, order, violation.hasMoment ? selection : ANY, remark);
     }
 
     /// Whether a partition was in force during an operation of the evidence.
@@ -83,14 +93,20 @@ record ListedFaults(List<Timeline.Strike> shown, String remark) {
     /// For an application: the strikes nearest to the calls that did the damage.
     static ListedFaults nearDamage(
             ReportedRun run, ChosenViolation violation, List<Timeline.Strike> earlier) {
-        return first(MAX_NEAR_DAMAGE, earlier, nearestFirst(run, violation), violation, "");
+        return first(
+                MAX_NEAR_DAMAGE,
+                earlier,
+                nearestFirst(run, violation),
+                violation.hasMoment ? NEAREST : ANY,
+                "");
     }
 
+    /// @param selection says in the remark how the strikes were chosen, if some are left out
     private static ListedFaults first(
             int count,
             List<Timeline.Strike> candidates,
             Comparator<Timeline.Strike> order,
-            ChosenViolation violation,
+            String selection,
             String remark) {
         Set<Integer> covered = CoveredStrikes.findIds(candidates);
         List<Timeline.Strike> distinct =
@@ -101,8 +117,6 @@ record ListedFaults(List<Timeline.Strike> shown, String remark) {
                         .limit(count)
                         .sorted(Comparator.comparingLong(Timeline.Strike::fromNanos))
                         .toList();
-        String selection =
-                violation.hasMoment ? "; these are nearest to the evidence" : ", such as";
         return new ListedFaults(
                 shown,
                 remark

@@ -20,6 +20,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -234,6 +235,14 @@ public record Timeline(
     /// The strikes that were not skipped.
     public List<Strike> struck() {
         return strikes.stream().filter(strike -> strike.skipped() == null).toList();
+    }
+
+    /// Finds the node that the runner had last seen as the leader by this time.
+    public Optional<String> findLeaderAt(long nanos) {
+        return leaders.reversed().stream()
+                .filter(seen -> seen.atNanos <= nanos)
+                .flatMap(seen -> Stream.ofNullable(seen.leader))
+                .findFirst();
     }
 
     /// The outages of a node in the order of time. A strike may take its nodes down one after the other.

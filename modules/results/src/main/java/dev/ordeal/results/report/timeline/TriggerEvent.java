@@ -41,6 +41,16 @@ public record TriggerEvent(String timing, String event) {
         return DISK_CALLS.contains(verb());
     }
 
+    /// Whether it is a call with which a node replaces or drops a part of its files.
+    public boolean removesData() {
+        return removesData(verb());
+    }
+
+    /// Whether a call with this name replaces or drops a part of a node's files.
+    public static boolean removesData(String call) {
+        return Set.of("truncate", "rename", "unlink").contains(call);
+    }
+
     private String verb() {
         return event.split(" ", 2)[0];
     }

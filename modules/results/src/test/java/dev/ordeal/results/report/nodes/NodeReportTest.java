@@ -82,6 +82,59 @@ final class NodeReportTest {
     }
 
     @Test
+    void twoLeadersComeWithTheNodeThatVotedForBoth() throws IOException {
+        run.log(90, "n3", "votes for n1 in term 5");
+        run.leads(100, "n1", 5);
+        run.strike(1500, "kill", "one", "n3");
+        run.log(1600, "n3", "grants a pre-vote to n2 in term 5");
+        run.log(1990, "n3", "votes for n2 in term 5");
+        run.leads(2000, "n2", 5);
+        assertShows(
+                "election",
+                "n3 voted twice in term 5: for n1 at 0.090 s, and for n2 at 1.990 s. In between, it went down at 1.500 s.",
+                "n3 was killed",
+                "0.090 s n3 > votes for n1 in term 5",
+                "1.990 s n3 > votes for n2 in term 5");
+    }
+
+    @Test
+    void withoutLinesAboutVotesTheThirdNodeIsTheSuspect() throws IOException {
+        run.leads(100, "n1", 5);
+        run.log(1600, "n3", "has restored its state");
+        run.leads(2000, "n2", 5);
+        assertShows(
+                "election",
+                "n3 must have voted twice in term 5, unless",
+                "n3 | has restored its state");
+    }
+
+    @Test
+    void aDivergenceListsTheOldCrashThatInterruptedARemovalAtTheDivergingNode() throws IOException {
+        run.operation(100, "n1", "write", 7);
+        run.operation(200, "n2", "write", 8);
+        run.applies(202, "n2", 1, 8);
+        run.applies(203, "n3", 1, 8);
+        for (String node : List.of("n1", "n2")) {
+            Files.writeString(
+                    run.directory.node(node).resolve("disk.jsonl"),
+                    "{\"at\":295000000,\"call\":\"unlink\",\"file\":\"segment-1\"}\n");
+        }
+        run.strike(300, "kill", "one", "n1");
+        run.strike(320, "kill", "one", "n2");
+        for (int at = 3000; at < 3600; at += 100) {
+            run.strike(at, "kill", "one", "n1");
+        }
+        run.applies(4000, "n1", 1, 7);
+
+        assertShows(
+                "commit",
+                "may have damaged a diverging log",
+                "At 0.300 s n1 was killed. n1 had just called \"unlink segment-1\".");
+        assertThat(texts("virtual", "commit"))
+                .noneMatch(text -> text.contains("n2 had just called"));
+    }
+
+    @Test
     void divergedLogsNameTheirLeadersAndTheMessagesWithTheEntries() throws IOException {
         run.leads(10, "n1", 1);
         run.operation(100, "n1", "write", 7);

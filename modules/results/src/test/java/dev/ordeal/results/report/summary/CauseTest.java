@@ -214,6 +214,25 @@ final class CauseTest {
     }
 
     @Test
+    void theOnlyLeaderIsNotBlamedForAskingNobody() throws IOException {
+        String leader =
+                "'process':'nemesis','type':'info','f':'leader','value':{'leader':'%s','term':1}";
+        event(1, leader, "n1");
+        message(5, "n2", 9, "n1", 1, "beat");
+        write(10, 20, "n1", 7);
+        message(15, "n1", 1, "ordeal", 9, "ok");
+        strike(30, "power", "n1");
+        read(40, 50, "n1", null);
+        message(45, "n1", 1, "ordeal", 9, "absent");
+        assertThat(brief("lost write", 0, 1))
+                .contains("n1 lost power")
+                .doesNotContain("on its own");
+
+        event(35, leader, "n2");
+        assertThat(brief("lost write", 0, 1)).contains("on its own");
+    }
+
+    @Test
     void onlyShrinkingForThisViolationSaysWhatItNeeds() throws IOException {
         write(10, 20, "n2", 7);
         read(40, 50, "n1", null);

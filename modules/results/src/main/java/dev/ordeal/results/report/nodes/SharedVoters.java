@@ -1,0 +1,196 @@
+package dev.ordeal.results.report.nodes;
+
+import dev.ordeal.checker.commit.ElectionRules;
+import dev.ordeal.checker.commit.NodeEvent;
+import dev.ordeal.checker.commit.NodeFact;
+import dev.ordeal.checker.commit.NodeStreams;
+import dev.ordeal.results.record.Mentions;
+import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.findings.ChosenViolation;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Finds the nodes that may have elected both leaders of one term. Two majorities have a node in common, so the mistake is usually
+/// at that node, and not at a leader.
+public final class SharedVoters {
+    private static final Pattern VOTE = Pattern.compile("(?i)vot(e|ing)");
+
+    /// Matches the lines about votes that give none, such as those of a pre-vote, a refusal or a start.
+    private static final Pattern NO_BALLOT =
+            Pattern.compile(
+                    "(?i)pre.?vote|reject|den(y|ie)|refus|ignor|\\bnot\\b|false|already|having|receiv|start|load|recover");
+
+    /// A vote in the term of the two leaders.
+    ///
+    /// @param candidate the leader that it names; null if it names neither of them, or both
+    /// @param line null if the node has recorded it in another way
+    record Ballot(String voter, long atNanos, @Nullable String candidate, @Nullable String line) {}
+
+    private final ReportedRun run;
+    private final long untilNanos;
+    private final long term;
+    private final List<NodeFact> elections;
+    private final List<String> leaders;
+    private final List<Ballot> ballots;
+
+    private SharedVoters(ReportedRun run, ChosenViolation violation, List<NodeFact> elections) {
+        this.run = run;
+        this.untilNanos = violation.atNanos;
+        this.elections = elections;
+        this.term = elections.getFirst().term();
+        this.leaders = elections.stream().map(NodeFact::node).toList();
+        this.ballots = run.nodeNames().stream().flatMap(this::findBallots).toList();
+    }
+
+    /// Empty unless the violation is a term with two leaders.
+    public static Optional<SharedVoters> of(ReportedRun run, ChosenViolation violation) {
+        List<NodeFact> elections =
+                violation.nodeFacts.stream().filter(fact -> !fact.isLogLine()).toList();
+        return violation.evidence().rule().equals(ElectionRules.ONE_LEADER) && elections.size() == 2
+                ? Optional.of(new SharedVoters(run, violation, elections))
+                : Optional.empty();
+    }
+
+    /// Finds the votes that a node has recorded, or else the lines of its log that seem to be votes. Most descriptions have no pattern for them.
+    private Stream<Ballot> findBallots(String node) {
+        List<Ballot> recorded = new ArrayList<>();
+        for (NodeStreams streams : run.nodesOrLogged()) {
+            for (NodeEvent event :
+                    streams.node().equals(node) ? streams.events() : List.<NodeEvent>of()) {
+                if (event instanceof NodeEvent.Vote vote
+                        && vote.currentTerm() == term
+                        && vote.vote() != null) {
+                    recorded.add(
+                            new Ballot(
+                                    node,
+                                    run.recorded(node, vote),
+                                    findLeaderIn(vote.vote()),
+                                    vote.line()));
+                }
+            }
+        }
+        if (!recorded.isEmpty()) {
+            return recorded.stream();
+        }
+        Pattern ofTerm = Pattern.compile("(?i)term\\W{0,3}" + term + "\\b");
+        return run.logLines().lines().stream()
+                .filter(line -> line.node().equals(node) && line.atNanos() <= untilNanos)
+                .filter(line ->
+                        VOTE.matcher(line.text()).find() && ofTerm.matcher(line.text()).find())
+                .filter(line -> !NO_BALLOT.matcher(line.text()).find())
+                .map(line ->
+                        new Ballot(node, line.atNanos(), findLeaderIn(line.text()), line.text()));
+    }
+
+    private @Nullable String findLeaderIn(String text) {
+        List<String> named =
+                leaders.stream().filter(leader -> Mentions.hasWord(text, leader)).toList();
+        return named.size() == 1 ? named.getFirst() : null;
+    }
+
+    /// Returns the first vote of a node for each of the two leaders, in the order of time.
+    private List<Ballot> listVotesForLeaders(String node) {
+        return leaders.stream()
+                .flatMap(leader ->
+                        ballots.stream()
+                                .filter(ballot ->
+                                        ballot.voter.equals(node)
+                                                && leader.equals(ballot.candidate))
+                                .limit(1))
+                .sorted(Comparator.comparingLong(Ballot::atNanos))
+                .toList();
+    }
+
+    private Optional<String> findDoubleVoter() {
+        return run.nodeNames().stream()
+                .filter(node -> listVotesForLeaders(node).size() == 2)
+                .findFirst();
+    }
+
+    /// Returns the node that has voted for both leaders, or else all the nodes that were not elected.
+    private List<String> listSuspects() {
+        return findDoubleVoter()
+                .map(List::of)
+                .orElseGet(() ->
+                        run.nodeNames().stream().filter(node -> !leaders.contains(node)).toList());
+    }
+
+    /// Returns the votes of the suspects: the first and the last of each, unless both votes of one node are known.
+    List<Ballot> listBallots() {
+        Optional<String> doubleVoter = findDoubleVoter();
+        if (doubleVoter.isPresent()) {
+            return listVotesForLeaders(doubleVoter.get());
+        }
+        return listSuspects().stream()
+                .map(node -> ballots.stream().filter(ballot -> ballot.voter.equals(node)).toList())
+                .filter(own -> !own.isEmpty())
+                .flatMap(own -> Stream.of(own.getFirst(), own.getLast()).distinct())
+                .toList();
+    }
+
+    /// Returns the moments at which the suspects voted. For a suspect whose log does not say, these are the two elections.
+    List<NodeMoment> listMoments() {
+        List<Ballot> known = listBallots();
+        List<NodeMoment> moments = new ArrayList<>();
+        for (String node : listSuspects()) {
+            List<Long> voted =
+                    known.stream()
+                            .filter(ballot -> ballot.voter.equals(node))
+                            .map(Ballot::atNanos)
+                            .toList();
+            List<Long> elected =
+                    elections.stream().flatMap(fact -> run.recorded(fact).stream()).toList();
+            (voted.size() == 2 ? voted : elected)
+                    .forEach(nanos -> moments.add(NodeMoment.at(node, nanos)));
+        }
+        return moments;
+    }
+
+    /// Says who has voted twice, or who may have. Empty if the cluster has no other nodes than the two leaders.
+    public Optional<String> describe() {
+        List<String> suspects = listSuspects();
+        if (suspects.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                findDoubleVoter()
+                        .map(this::describeVotes)
+                        .orElseGet(() ->
+                                "%s must have voted twice in term %s, unless a leader voted for the other or miscounted its votes."
+                                        .formatted(String.join(" or ", suspects), term)));
+    }
+
+    private String describeVotes(String voter) {
+        List<Ballot> votes = listVotesForLeaders(voter);
+        String restart =
+                run.timeline.outages(run.history(), voter).stream()
+                        .filter(outage ->
+                                outage.fromNanos() >= votes.getFirst().atNanos
+                                        && outage.fromNanos() <= votes.getLast().atNanos)
+                        .findFirst()
+                        .map(outage ->
+                                " In between, it went down at "
+                                        + Descriptions.at(outage.fromNanos())
+                                        + ".")
+                        .orElse(" No fault took it down in between.");
+        return "%s voted twice in term %s: %s.%s"
+                .formatted(
+                        voter,
+                        term,
+                        votes.stream()
+                                .map(vote ->
+                                        "for "
+                                                + vote.candidate
+                                                + " at "
+                                                + Descriptions.at(vote.atNanos))
+                                .collect(Collectors.joining(", and ")),
+                        restart);
+    }
+}
