@@ -14,7 +14,9 @@ import dev.ordeal.search.regression.Retest;
 import dev.ordeal.search.triage.BugId;
 import dev.ordeal.search.triage.Confirmed;
 import dev.ordeal.search.triage.KnownBugs;
+import dev.ordeal.search.triage.Suspects;
 import dev.ordeal.search.triage.Triage;
+import dev.ordeal.search.triage.Violation;
 import dev.ordeal.workloads.campaign.Threads;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
@@ -132,9 +134,16 @@ record SystemRun(Path results, SessionOptions sessions) {
     /// Shrinks the plan of a violated run. If the violation does not show again, the outcome stays that of the whole run.
     SystemOutcome shrink(SystemOutcome whole, Duration time) throws InterruptedException {
         Scenario plan = readPlan(Objects.requireNonNull(whole.run()));
-        BugId bug =
-                BugId.first(plan, Objects.requireNonNull(whole.judged()).judgement()).orElseThrow();
-        Triage triage = new Triage(results, new Cancellation()).shrinking(MAX_SHRINKING_RUNS, time);
+        JudgedRun judged = Objects.requireNonNull(whole.judged());
+        BugId bug = BugId.first(plan, judged.judgement()).orElseThrow();
+        Suspects suspects =
+                Suspects.of(
+                        new Violation(bug, plan, judged.judgement()),
+                        JudgedRun.record(whole.run()).history());
+        Triage triage =
+                new Triage(results, new Cancellation())
+                        .shrinking(MAX_SHRINKING_RUNS, time)
+                        .suspecting(suspects);
         Optional<Confirmed> shrunk =
                 Executor.of(plan).isDeterministic()
                         ? triage.run(plan, bug).map(Confirmed.class::cast)

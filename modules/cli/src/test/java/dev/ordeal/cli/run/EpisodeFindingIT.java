@@ -11,6 +11,7 @@ import dev.ordeal.search.triage.BugId;
 import dev.ordeal.search.triage.Confirmed;
 import dev.ordeal.search.triage.FaultClass;
 import dev.ordeal.search.triage.SuspectEpisodes;
+import dev.ordeal.search.triage.Suspects;
 import dev.ordeal.search.triage.Triage;
 import dev.ordeal.search.triage.Violation;
 import dev.ordeal.workloads.execute.Cancellation;
@@ -87,7 +88,7 @@ final class EpisodeFindingIT {
                 (Confirmed)
                         new Triage(directory.resolve("results"), new Cancellation())
                                 .shrinking(10, Duration.ofHours(1))
-                                .suspecting(suspects)
+                                .suspecting(new Suspects(suspects, List.of()))
                                 .watchedBy(
                                         new Triage.Listener() {
                                             @Override

@@ -15,6 +15,7 @@ import dev.ordeal.search.triage.KnownBugs;
 import dev.ordeal.search.triage.SeenBugs;
 import dev.ordeal.search.triage.SeenBugs.Novelty;
 import dev.ordeal.search.triage.SharedRecord;
+import dev.ordeal.search.triage.Suspects;
 import dev.ordeal.search.triage.Triage;
 import dev.ordeal.search.triage.Triaged;
 import dev.ordeal.search.triage.Violation;
@@ -125,8 +126,7 @@ final class SearchTriage {
                                             suspect.equals(result.bugs().getFirst())
                                                     ? seen.sentence()
                                                     : suspect.toSignature().violation(),
-                                            result.suspectEpisodes()
-                                                    .getOrDefault(suspect, List.of())),
+                                            result.suspects().getOrDefault(suspect, Suspects.NONE)),
                             (suspect, signature) -> listener.seenAgain(signature));
             if (novelty == Novelty.UNCONFIRMED) {
                 return seen.doubted(NOT_REPEATED);
@@ -174,7 +174,7 @@ final class SearchTriage {
                                                 /* loadNanos= */ null,
                                                 bug,
                                                 bug.toSignature().violation(),
-                                                List.of()),
+                                                Suspects.NONE),
                                 (bug, signature) -> listener.seenAgain(signature));
                 if (ofOthers == Novelty.UNCONFIRMED) {
                     Path file = folder.resolveSibling("confirmation-" + index + ".plan.json");
@@ -236,14 +236,14 @@ final class SearchTriage {
                 @Nullable Long loadNanos,
                 BugId suspect,
                 String what,
-                List<Integer> episodes)
+                Suspects suspects)
                 throws InterruptedException {
             long cpuSeconds = cpuSeconds();
             listener.note(
                     "try %s, after %s s of CPU: found, shrinking and repeating it: %s"
                             .formatted(index, cpuSeconds, what));
             Triaged found =
-                    triage().suspecting(episodes)
+                    triage().suspecting(suspects)
                             .cuttingAt(loadNanos)
                             .run(plan, suspect)
                             .orElse(null);

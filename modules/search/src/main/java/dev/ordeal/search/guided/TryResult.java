@@ -10,7 +10,7 @@ import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.Try;
 import dev.ordeal.search.triage.BugId;
 import dev.ordeal.search.triage.EvidenceTime;
-import dev.ordeal.search.triage.SuspectEpisodes;
+import dev.ordeal.search.triage.Suspects;
 import dev.ordeal.search.triage.Violation;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.execute.Executor;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 record TryResult(
         Observation observation,
         List<BugId> bugs,
-        Map<BugId, List<Integer>> suspectEpisodes,
+        Map<BugId, Suspects> suspects,
         Map<BugId, Long> loadUntilEvidenceNanos,
         List<String> maskingChecks,
         List<Bound> bounds,
@@ -71,7 +71,7 @@ record TryResult(
                                 Collectors.toMap(
                                         bug -> bug,
                                         bug ->
-                                                SuspectEpisodes.of(
+                                                Suspects.of(
                                                         new Violation(
                                                                 bug, plan, outcome.judgement()),
                                                         outcome.history()),

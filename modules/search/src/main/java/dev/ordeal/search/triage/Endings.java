@@ -38,7 +38,7 @@ final class Endings {
                 .toList();
     }
 
-    private static Optional<Timing.Round> roundAt(Scenario plan, long nanos) {
+    static Optional<Timing.Round> roundAt(Scenario plan, long nanos) {
         return plan.laterRounds().reversed().stream()
                 .filter(round -> round.atNanos() <= nanos)
                 .findFirst();

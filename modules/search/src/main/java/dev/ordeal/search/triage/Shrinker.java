@@ -119,10 +119,19 @@ final class Shrinker {
                 knowsFaults);
     }
 
-    void shrink() {
+    /// @param whole the plan that has first shown the bug. The one to shrink may be a part of it already
+    /// @param hasTriedSuspects whether the strikes that the evidence points to have run without the others
+    void shrink(Scenario whole, boolean hasTriedSuspects) {
         if (!best.plan().episodes().isEmpty()) {
             shrinkEpisodes();
             return;
+        }
+        if (!hasTriedSuspects) {
+            keepSuspects();
+        }
+        boolean isSubset = best.strikes().size() < whole.strikes().size();
+        if (isSubset && best.strikes().size() > SuspectStrikes.FEW) {
+            keepSuspects();
         }
         leaveOutProbes();
         if (!isSimulated) {
@@ -136,12 +145,35 @@ final class Shrinker {
             shortenValues();
             take(Endings.ofLastRound(best));
             milderFaults();
+            if (isSubset) {
+                tryMilderFaultsIn(whole);
+            }
             take(Endings.of(best));
         }
         fixStrikes();
         leaveOutAll();
         if (singleOutMessages()) {
             leaveOutAll();
+        }
+    }
+
+    /// Leaves out all strikes but the few that the evidence points to. A slow store gets only a dozen runs, which is too few to find
+    /// them by halving.
+    private void keepSuspects() {
+        take(Suspects.of(result().violation(), outcome.history()).listPlans(best));
+    }
+
+    /// Tries whether the strikes that [#keepSuspects] has left out show the bug with a milder class of fault, which would be its id.
+    private void tryMilderFaultsIn(Scenario whole) {
+        FaultClass needed = FaultClass.of(best);
+        Stream<Scenario> milder =
+                new MilderFaults(whole, tolerated)
+                        .variants()
+                        .filter(plan ->
+                                !plan.strikes().isEmpty() && !needed.isAtMost(FaultClass.of(plan)));
+        if (take(milder)) {
+            keepSuspects();
+            milderFaults();
         }
     }
 

@@ -82,7 +82,7 @@ public final class Triage {
     private int maxRuns;
     private Duration shrinkingTime = Duration.ZERO;
     private Duration explainingTime = Duration.ZERO;
-    private List<Integer> suspects = List.of();
+    private Suspects suspects = Suspects.NONE;
     private @Nullable Long loadUntilEvidenceNanos;
     private IntPredicate mayHaveNodes = nodes -> true;
     private Function<Violation, Optional<Signature>> known = violation -> Optional.empty();
@@ -113,9 +113,9 @@ public final class Triage {
         return this;
     }
 
-    /// Begins to shrink with each of these [episodes][SuspectEpisodes] alone. If one shows the bug, the whole plan does not run again.
-    public Triage suspecting(List<Integer> episodes) {
-        suspects = episodes;
+    /// Begins to shrink with these parts of the plan. If one shows the bug, the whole plan does not run again.
+    public Triage suspecting(Suspects parts) {
+        suspects = parts;
         return this;
     }
 
@@ -317,21 +317,32 @@ public final class Triage {
         List<Scenario> passed = new ArrayList<>();
         List<Scenario> excerpts = new ArrayList<>();
         if (bug != null) {
+            excerpts.addAll(suspects.listPlans(plan));
             cutAtEvidence(plan).ifPresent(excerpts::add);
-            excerpts.addAll(SuspectEpisodes.alone(plan, suspects));
         }
         for (Scenario excerpt : excerpts) {
+            // The whole plan needs a run too, if none of its parts shows the bug.
+            if (deadline.isCancelled() || passed.size() + 1 >= maxRuns) {
+                break;
+            }
             listener.progress(passed.size(), plan);
             Outcome outcome =
                     Try.of(excerpt.checkingOnly(Objects.requireNonNull(bug).check()), executor)
                             .outcome();
             Violation found = Violation.of(bug, excerpt, outcome.judgement()).orElse(null);
             if (found != null && outcome.cut() == null) {
-                return Optional.of(shrink(found, outcome, passed, threads, deadline));
+                return Optional.of(shrink(plan, found, outcome, passed, threads, deadline));
             }
             passed.add(excerpt);
         }
         Outcome first = Try.of(plan, executor).outcome();
+        if (first.wasCutBy(Outcome.Cause.CANCELLED)
+                && passed.size() > 1
+                && !interrupt.isCancelled()) {
+            throw new CancellationException(
+                    "time ran out after %s smaller plans without the violation"
+                            .formatted(passed.size() - 1));
+        }
         if (first.wasCutBy(Outcome.Cause.CANCELLED)) {
             throw new CancellationException(
                     interrupt.isCancelled()
@@ -351,11 +362,13 @@ public final class Triage {
         return Optional.ofNullable(bug)
                 .or(() -> BugId.first(plan, first.judgement()))
                 .flatMap(wanted -> Violation.of(wanted, plan, first.judgement()))
-                .map(found -> shrink(found, first, passed, threads, deadline));
+                .map(found -> shrink(plan, found, first, passed, threads, deadline));
     }
 
+    /// @param whole the plan that was given. That of `found` may be a part of it
     /// @param passed the plans that have run without showing the bug
     private Shrunk shrink(
+            Scenario whole,
             Violation found,
             Outcome first,
             List<Scenario> passed,
@@ -374,7 +387,7 @@ public final class Triage {
                                 && known.apply(soFar.violation()).isPresent();
                 return !deadline.isCancelled() && !isRecognized;
             });
-            shrinker.shrink();
+            shrinker.shrink(cutAtEvidence(whole).orElse(whole), !suspects.subsets().isEmpty());
             return shrinker.result();
         }
     }
