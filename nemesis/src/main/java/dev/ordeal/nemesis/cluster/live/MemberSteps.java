@@ -91,8 +91,19 @@ record MemberSteps(Membership system, NodeHost host, StepRoles roles) {
 
     /// Waits for a leader, and returns its status with its members.
     private NodeStatus awaitLeader(Duration limit) throws IOException, InterruptedException {
-        NodeStatus leader = roles.awaitLeader(limit);
-        return system.addMembersTo(leader, host.outside(leader.node()), REQUEST_TIMEOUT);
+        long deadline = System.nanoTime() + limit.toNanos();
+        while (true) {
+            NodeStatus leader = roles.awaitLeader(limit);
+            try {
+                return system.addMembersTo(leader, host.outside(leader.node()), REQUEST_TIMEOUT);
+            } catch (IOException e) {
+                // A leader that has removed itself may have exited between the two questions.
+                if (System.nanoTime() > deadline) {
+                    throw e;
+                }
+            }
+            Thread.sleep(RETRY_INTERVAL);
+        }
     }
 
     /// Sends a request once, and returns whether the leader has confirmed it. If not, it may still happen.
