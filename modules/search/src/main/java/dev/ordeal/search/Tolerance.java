@@ -92,7 +92,8 @@ public final class Tolerance {
         return fault instanceof Stop || fault instanceof Tcp || fault instanceof SilentPower;
     }
 
-    private static boolean isAskedFor(TestedSystem system, Fault fault) {
+    /// Whether the system turns a fault on by naming it or its kind under `tolerates`.
+    public static boolean isAskedFor(TestedSystem system, Fault fault) {
         Map<String, Boolean> tolerates = Explorable.of(system).tolerates();
         return tolerates.getOrDefault(names(fault).getFirst(), false)
                 || (!(fault instanceof SilentPower) && tolerates.getOrDefault(fault.kind(), false));

@@ -48,9 +48,19 @@ public record Timing(
 
     /// At this time of the load, all earlier strikes are lifted or disarmed. The later ones come, with these speeds, once the cluster has
     /// recovered.
-    public record Round(long atNanos, long latencyNanos, long syncNanos) {
+    ///
+    /// @param purpose what a search wants to learn from it; it may be empty, and does not change the run
+    public record Round(
+            long atNanos,
+            long latencyNanos,
+            long syncNanos,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) String purpose) {
         public Round {
             requireSpeeds(latencyNanos, syncNanos);
+        }
+
+        public Round(long atNanos, long latencyNanos, long syncNanos) {
+            this(atNanos, latencyNanos, syncNanos, "");
         }
     }
 
@@ -136,6 +146,11 @@ public record Timing(
     /// The same, but a link that heals delivers what it has held.
     public Timing withoutResets() {
         return copy(next -> next.cutsReset = false);
+    }
+
+    /// The same, but a link that heals drops what it has held, and resets those connections.
+    public Timing withResets() {
+        return copy(next -> next.cutsReset = true);
     }
 
     public Timing withCalmSpeeds() {

@@ -245,7 +245,8 @@ public final class Faults {
                 || (fault instanceof OwnFault own && own.mustBeNamed());
     }
 
-    private static boolean isOwn(Fault fault) {
+    /// Whether a system defines this fault, or it is one of its chores.
+    public static boolean isOwn(Fault fault) {
         return fault.kind().equals(Chore.KIND)
                 || (fault instanceof AtService aimed ? aimed.fault() : fault)
                         instanceof DefinedFault;

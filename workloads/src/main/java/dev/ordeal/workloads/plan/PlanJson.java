@@ -483,6 +483,7 @@ public final class PlanJson {
             timing.putIfAbsent("loadTimeoutNanos", timing.numberNode(0));
             timing.putIfAbsent("backsOff", timing.booleanNode(false));
             timing.putIfAbsent("laterRounds", timing.arrayNode());
+            complete(timing.path("laterRounds"), "purpose", timing.textNode(""));
             timing.putIfAbsent("idleSlack", timing.nullNode());
             timing.putIfAbsent("endsFaultsAtFailover", timing.booleanNode(false));
             timing.putIfAbsent("compilesInForeground", timing.booleanNode(false));

@@ -86,6 +86,7 @@ final class ExploreIT {
         explore(0, "--tries 14 --resume");
 
         assertThat(journal).hasContent(unbroken);
+        assertThat(unbroken).contains("a crash after \\\"write new\\\" of an append");
         assertThat(out.toString())
                 .contains("Reached: a node called fsync", "VALID: no violation in 14 tries");
         assertThat(directory.resolve("results/runs")).doesNotExist();

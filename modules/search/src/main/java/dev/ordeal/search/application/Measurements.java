@@ -19,6 +19,7 @@ import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.search.coverage.Features;
+import dev.ordeal.search.coverage.RoundResults;
 import dev.ordeal.search.coverage.Transfers;
 import dev.ordeal.search.serial.SerialLesson;
 import dev.ordeal.search.trace.Role;
@@ -56,6 +57,7 @@ import org.jspecify.annotations.Nullable;
 /// @param writes the decoded ones, if the search has the serial check
 /// @param transfers null if the try had none
 /// @param survey null for applications, and for tries with drawn faults
+/// @param rounds null unless the try belongs to the first pass of a store
 public record Measurements(
         long activeNanos,
         long longestFaultNanos,
@@ -74,7 +76,8 @@ public record Measurements(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
                 List<Step.Name> writes,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Transfers transfers,
-        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SurveyFacts survey)
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SurveyFacts survey,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RoundResults rounds)
         implements Serializable {
     static final List<String> RESTARTS = List.of("kill", "power", "stop");
 
@@ -141,7 +144,8 @@ public record Measurements(
                         ? List.of()
                         : writes(all, isUnderLoad, history),
                 plan.isApplicationTry() ? null : findTransfers(plan, outcome),
-                plan.isApplicationTry() ? null : SurveyFacts.measure(plan, outcome).orElse(null));
+                plan.isApplicationTry() ? null : SurveyFacts.measure(plan, outcome).orElse(null),
+                RoundResults.read(plan, outcome).orElse(null));
     }
 
     private static @Nullable Transfers findTransfers(Scenario plan, Outcome outcome) {
@@ -271,7 +275,8 @@ public record Measurements(
                 waivedMistakes,
                 writes,
                 transfers,
-                survey);
+                survey,
+                rounds);
     }
 
     private static long active(History history) {

@@ -3,22 +3,18 @@ package dev.ordeal.search.application;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.search.coverage.Features;
-import dev.ordeal.search.strategy.RestartBudget;
 import dev.ordeal.search.strategy.Window;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.Scenario;
 import java.io.Serializable;
-import java.util.List;
 import java.util.Optional;
 
 /// What the first start of a try has cost, in system calls. CPU time would give a seed another search each time.
 ///
 /// @param callsOfStart of all nodes, until the load began
 /// @param callsPerSecond in each virtual second of the load
-/// @param crashPoints at which the try has spent its restarts
-public record StartCost(long callsOfStart, long callsPerSecond, List<String> crashPoints)
-        implements Serializable {
+public record StartCost(long callsOfStart, long callsPerSecond) implements Serializable {
     /// A JVM that loads a server's libraries makes more calls than this, and a native server far fewer.
     private static final long EXPENSIVE_CALLS_PER_NODE = 3_500;
 
@@ -42,10 +38,6 @@ public record StartCost(long callsOfStart, long callsPerSecond, List<String> cra
                 new StartCost(
                         calls.inStart(),
                         (calls.inLoad() + calls.afterLoad())
-                                / Math.max(1, sinceLoadNanos / Window.SECOND),
-                        outcome.strikes().stream()
-                                .flatMap(strike -> RestartBudget.crashPoint(strike).stream())
-                                .distinct()
-                                .toList()));
+                                / Math.max(1, sinceLoadNanos / Window.SECOND)));
     }
 }

@@ -6,7 +6,7 @@ import java.util.Locale;
 /// An experiment, and what has become of it. The files of shards store these components.
 ///
 /// @param id the same in every search of one build
-/// @param subject the name of its pair, or of its fault
+/// @param subject the name of its pair, of its fault, or of the activity of a store
 /// @param operations those that it races or retries
 /// @param reason why it is not comparable; otherwise empty
 /// @param runs how often this search has compared its result. It is 0 for a pass of an earlier search
@@ -29,7 +29,7 @@ public record ListedExperiment(
         /// A fault after which the serial check compares the data of a request that was acknowledged.
         COMPARED_FAULT,
 
-        /// A fault at an event, in the first pass.
+        /// A fault in the first pass, mostly at an event.
         FAULT,
         /// The same for the less promising combinations.
         FURTHER_FAULT,

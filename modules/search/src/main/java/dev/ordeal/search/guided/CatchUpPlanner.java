@@ -43,7 +43,7 @@ final class CatchUpPlanner {
     private static final int PATIENT_TRIES = 6;
 
     /// The highest rate of operations, per time of an election.
-    private static final int MAX_WRITES_PER_ELECTION_TIME = 150;
+    static final int MAX_WRITES_PER_ELECTION_TIME = 150;
 
     private static final int MAX_KEPT_TRANSFERS = 16;
 
@@ -223,13 +223,17 @@ final class CatchUpPlanner {
                 .forEach((name, values) -> {
                     if (Compaction.NAMES.matcher(name).find()
                             && rng.percent(Weights.CATCH_UP_SMALLEST_SETTING_PERCENT)) {
-                        values.stream()
-                                .filter(value -> value.matches("[1-9]\\d{0,17}"))
-                                .min(Comparator.comparingLong(Long::parseLong))
-                                .ifPresent(smallest -> settings.put(name, smallest));
+                        findSmallest(values).ifPresent(smallest -> settings.put(name, smallest));
                     }
                 });
         return settings;
+    }
+
+    /// Finds the smallest positive number among the values of a setting.
+    static Optional<String> findSmallest(List<String> values) {
+        return values.stream()
+                .filter(value -> value.matches("[1-9]\\d{0,17}"))
+                .min(Comparator.comparingLong(Long::parseLong));
     }
 
     /// Says what would make the system transfer a snapshot, and how to name the line of its log that shows one.

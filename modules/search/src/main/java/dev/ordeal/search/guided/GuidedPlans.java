@@ -92,7 +92,7 @@ final class GuidedPlans implements PlanSource {
         int wantedEnd = first + nextSize;
         int end =
                 planner.application == null
-                        ? planner.assignSurveys(first, wantedEnd)
+                        ? planner.assignTries(first, wantedEnd)
                         : planner.application.assignUpTo(wantedEnd);
         if (planner.application != null || end == wantedEnd) {
             nextSize = Math.min(GENERATION, 2 * nextSize);
@@ -153,7 +153,7 @@ final class GuidedPlans implements PlanSource {
         } else if (rulesOutNodeCount(tries, result)) {
             seen = seen.excused(HarmlessCause.UNSUPPORTED_SIZE);
         }
-        learn(delta(seen));
+        learn(delta(seen), result.syscalls().total());
         return seen.result();
     }
 
@@ -212,10 +212,12 @@ final class GuidedPlans implements PlanSource {
 
     CoverageDelta delta(Observation ofNextTry) {
         ApplicationPlanner application = planner.application;
+        // The tries of a store's first pass are too long to mutate. Their pairs of events are left
+        // for a shorter try to find, which the corpus then keeps.
+        Observation seen = planner.isOfFirstPass(tries) ? ofNextTry.withoutPairs() : ofNextTry;
         return CoverageDelta.of(
-                ofNextTry.measuring(
-                        ofNextTry
-                                .measurements()
+                seen.measuring(
+                        seen.measurements()
                                 .keeping(
                                         bounds::lacks,
                                         site ->
@@ -260,7 +262,7 @@ final class GuidedPlans implements PlanSource {
                     insertUnknownTry(line);
                 }
                 if (line.unlearnedIndex() == null) {
-                    learn(line.lesson());
+                    learn(line.lesson(), line.syscalls().total());
                 } else {
                     // The planner learns nothing from a try that was cut short. But the
                     // summary must not call the faults of its violation untried.
@@ -354,8 +356,8 @@ final class GuidedPlans implements PlanSource {
         }
     }
 
-    /// Takes what the next try has shown.
-    void learn(CoverageDelta delta) {
+    /// Takes what the next try has shown, and the number of its system calls.
+    void learn(CoverageDelta delta, long syscalls) {
         int index = tries++;
         Observation seen = delta.observation();
         haveAllKindsSucceeded =
@@ -364,6 +366,7 @@ final class GuidedPlans implements PlanSource {
                                 && (index == 0 || planner.application == null)
                                 && hasAllKindsOfSurvey(index));
         measure(index, seen);
+        planner.countForFirstPass(index, seen, syscalls);
         // The tails of a violated plan would show its violation again, and a survey is long and
         // dull. Episodes have no times at which to cut them.
         Candidate plan =
@@ -371,6 +374,7 @@ final class GuidedPlans implements PlanSource {
                                 || planner.surveys.find(index).isPresent()
                                 || planner.probed.includes(index)
                                 || planner.testsMajority(index)
+                                || planner.isOfFirstPass(index)
                                 || seen.behaviours().isEmpty()
                                 || seen.result() != ExitCode.VALID
                         ? null

@@ -22,6 +22,7 @@ import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -164,6 +165,13 @@ record Observation(
     Observation with(Map<Feature, Long> others) {
         return new Observation(
                 result, cause, sentence, virtualNanos, outageNanos, others, measurements);
+    }
+
+    /// The same try without the behaviours that consist of two events.
+    Observation withoutPairs() {
+        Map<Feature, Long> others = new LinkedHashMap<>(behaviours);
+        others.keySet().removeIf(Feature::isOfTwoEvents);
+        return with(others);
     }
 
     Observation measuring(Measurements others) {

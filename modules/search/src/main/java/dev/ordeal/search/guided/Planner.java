@@ -34,7 +34,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/// Draws the plan of a try from what earlier generations have shown. A few tries are [Surveys] or [ProbedTries] instead. An application has an
+/// Draws the plan of a try from what earlier generations have shown. A few tries are [Surveys] or [ProbedTries] instead, or belong to the [FirstPass]. An application has an
 /// [ApplicationPlanner] beside it.
 final class Planner {
     private static final long SECOND = 1_000 * Window.MILLI;
@@ -64,6 +64,9 @@ final class Planner {
     final CatchUpPlanner catchUp;
     final ProbedTries probed;
     private final MajorityTries majorities;
+
+    /// Null until the surveys have measured a failover, and if the search has none.
+    private @Nullable FirstPass firstPass;
 
     /// After [#learnFinding], it may lack the faults that restart a node.
     private Space space;
@@ -142,27 +145,60 @@ final class Planner {
                 && majorities.plans(index, space, surveys);
     }
 
-    /// Assigns the surveys among the next tries, and returns where their generation ends: at `end`, or after a survey.
-    int assignSurveys(int first, int end) {
+    /// Whether this try of the current generation runs experiments of a store's first pass.
+    boolean isOfFirstPass(int index) {
+        return firstPass != null && firstPass.includes(index);
+    }
+
+    /// Decides which of the next tries are surveys, have probes, or belong to the first pass. Returns where their generation ends: at
+    /// `wantedEnd`, or after a survey.
+    int assignTries(int first, int wantedEnd) {
         if (surveys.assignIfRequired(first)) {
             return first + 1;
         }
-        IntStream.range(first, end)
+        IntStream.range(first, wantedEnd)
                 .filter(index -> sizes.findTrial(index).isEmpty())
                 .findFirst()
                 .ifPresent(index -> probed.assignIfNeeded(index, space, surveys.firstNodeCount()));
         // A try that is expensive to start gains more from faults than from another size.
         int searched = (rounds.isStartExpensive() ? 3 : 1) * TRIES_OF_USUAL_SIZE;
-        return space.around() != null || first < surveys.firstDrawnTry() + searched
-                ? end
-                : surveys.assignNodeCount(
-                        first,
-                        end,
-                        index ->
-                                sizes.findTrial(index).isEmpty()
-                                        && !probed.includes(index)
-                                        && !testsMajority(index)
-                                        && !makesNodeCatchUp(index));
+        int end =
+                space.around() != null || first < surveys.firstDrawnTry() + searched
+                        ? wantedEnd
+                        : surveys.assignNodeCount(first, wantedEnd, this::hasNoPurpose);
+        if (firstPass == null && FirstPass.isPossibleIn(space)) {
+            firstPass = beginFirstPass();
+        }
+        if (firstPass != null) {
+            firstPass.assign(first, end, this::hasNoPurpose);
+        }
+        return end;
+    }
+
+    private boolean hasNoPurpose(int index) {
+        return !isSurvey(index)
+                && sizes.findTrial(index).isEmpty()
+                && !probed.includes(index)
+                && !testsMajority(index)
+                && !makesNodeCatchUp(index);
+    }
+
+    private FirstPass beginFirstPass() {
+        int nodes = surveys.firstNodeCount();
+        PassRounds ofPass =
+                new PassRounds(
+                        space.base().services().nodes().subList(0, nodes),
+                        space.faults(nodes),
+                        surveys.electionNanos(),
+                        surveys.hadElection());
+        return new FirstPass(space, new PassPlans(space, swarm, ofPass), experiments);
+    }
+
+    /// Counts what a try has done for the first pass of a store, or beside it.
+    void countForFirstPass(int index, Observation seen, long syscalls) {
+        if (firstPass != null) {
+            firstPass.learn(index, seen, syscalls);
+        }
     }
 
     boolean isSurvey(int index) {
@@ -274,6 +310,9 @@ final class Planner {
         if (trial.isPresent()) {
             return slack.addIfAllowed(
                     sizes.plan(trial.get(), surveys.firstNodeCount()), electionNanos);
+        }
+        if (firstPass != null && firstPass.includes(index)) {
+            return slack.addIfAllowed(firstPass.plan(index, rng), electionNanos);
         }
         if (makesNodeCatchUp(index)) {
             return slack.addDrawn(drawCatchUp(rng), electionNanos, rng);

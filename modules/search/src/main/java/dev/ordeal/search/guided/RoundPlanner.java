@@ -19,10 +19,8 @@ import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.RunSpec;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Draws tries with several rounds of faults, for replicated systems whose start is expensive. Most tries have rounds, and a few of those
@@ -50,7 +48,6 @@ final class RoundPlanner {
     private final Space space;
     private final Swarm swarm;
     private final EventCatalog events;
-    private final Set<String> triedCrashPoints = new HashSet<>();
 
     /// That of the survey; null if the start is cheap.
     private @Nullable StartCost start;
@@ -72,7 +69,6 @@ final class RoundPlanner {
 
     /// Takes a try of the generation that is over.
     void learn(StartCost cost) {
-        triedCrashPoints.addAll(cost.crashPoints());
         callRates.add(cost.callsPerSecond());
         Collections.sort(callRates);
     }
@@ -107,8 +103,7 @@ final class RoundPlanner {
                                 !RestartBudget.restarts(fault) && !(fault instanceof Chore));
         boolean restarts =
                 rng.percent(Weights.ROUNDS_WITH_RESTARTS_PERCENT) || nodes == 1 || !hasOtherFaults;
-        RestartBudget budget =
-                new RestartBudget(restarts ? RESTARTS_PER_NODE * nodes : 0, triedCrashPoints);
+        RestartBudget budget = new RestartBudget(restarts ? RESTARTS_PER_NODE * nodes : 0);
         long recoveryNanos = Window.SECOND + 2 * electionNanos;
         List<Candidate> rounds = new ArrayList<>();
         List<Window> windows = new ArrayList<>();

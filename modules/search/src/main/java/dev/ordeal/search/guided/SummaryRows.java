@@ -9,6 +9,7 @@ import dev.ordeal.search.experiment.ListedExperiment.State;
 import dev.ordeal.search.experiment.Sighting;
 import dev.ordeal.search.serial.SerialSummary;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,7 +37,9 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
             lines.add(serial.headline());
         }
         KINDS.forEach(kind -> row(account, kind).ifPresent(lines::add));
-        if (!bounds.grid().isEmpty()) {
+        if (bounds.grid().isEmpty()) {
+            describePending(account).ifPresent(lines::add);
+        } else {
             if (!account.equals(Account.EMPTY)) {
                 lines.add(
                         "Crowds: "
@@ -153,7 +156,19 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                                         ? "; %s passed in earlier searches of this build"
                                                 .formatted(inherited)
                                         : "",
-                                isUnlisted ? "; a shard has not surveyed its part yet" : ""));
+                                isUnlisted ? "; a survey will add more" : ""));
+    }
+
+    /// `Left in the first pass: 6 for faults, 12 for an election`; empty if none of its experiments is pending.
+    private static Optional<String> describePending(Account account) {
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        account.of(Kind.FAULT).stream()
+                .filter(experiment -> experiment.state() == State.PENDING)
+                .forEach(experiment -> counts.merge(experiment.subject(), 1, Integer::sum));
+        return counts.entrySet().stream()
+                .map(count -> count.getValue() + " for " + count.getKey())
+                .reduce((earlier, later) -> earlier + ", " + later)
+                .map("Left in the first pass: "::concat);
     }
 
     static String words(Kind kind, State state) {

@@ -52,6 +52,7 @@ final class Surveys {
     private final List<Finished> finished = new ArrayList<>();
     private long electionNanos = Window.SECOND;
     private boolean hadFailover;
+    private boolean hadElection;
     private int firstDrawnTry;
     private boolean drawsOtherNodeCounts;
 
@@ -172,14 +173,13 @@ final class Surveys {
         hadFailover =
                 seen.outageNanos()
                         > (space.base().needs(Control.LEADER) ? 0 : SHORTEST_ELECTION_NANOS);
+        long untilNewLeaderNanos = seen.surveyFacts().map(SurveyFacts::electionNanos).orElse(0L);
+        hadElection = hadFailover || untilNewLeaderNanos > 0;
         if (hadFailover) {
             electionNanos = Math.max(SHORTEST_ELECTION_NANOS, seen.outageNanos());
         } else {
             // The nodes may have elected a leader although the clients stayed with the former one.
-            electionNanos =
-                    Math.max(
-                            electionNanos,
-                            seen.surveyFacts().map(SurveyFacts::electionNanos).orElse(0L));
+            electionNanos = Math.max(electionNanos, untilNewLeaderNanos);
         }
         seen.surveyFacts().ifPresent(slack::learnThreads);
         List<Long> strikeNanos = seen.surveyFacts().map(SurveyFacts::strikeNanos).orElse(List.of());
@@ -238,6 +238,11 @@ final class Surveys {
     /// The unit of all drawn durations: the time of a failover or else of an election, and a second if there was neither.
     long electionNanos() {
         return electionNanos;
+    }
+
+    /// Whether the survey has seen another node lead, also if no change of a client got through in that short time.
+    boolean hadElection() {
+        return hadElection;
     }
 
     boolean hadFailover() {

@@ -32,7 +32,7 @@ import java.util.Optional;
 /// | 4 | the evaluated checks, and another order of the tries of an application |
 /// | 5 | each line has its version; a search with the serial check has one survey instead of two |
 /// | 6 | failed retries, and the facts of a survey |
-/// | 7 | the rivals of episodes, and tries that repeat experiments because of them |
+/// | 7 | the rivals of episodes, and tries that repeat experiments because of them; the rounds of a store's first pass, in place of its crash points |
 ///
 /// @param ownChecks the checks that the user has written, and does not ignore
 /// @param results has the records of the findings
@@ -47,8 +47,11 @@ public record JournalMigration(RunSpec spec, List<String> ownChecks, Path result
     /// Converts a line in place.
     public void migrate(ObjectNode line) {
         int version = line.path("formatVersion").intValue();
+        if (line.at("/lesson/observation/measurements/startCost") instanceof ObjectNode cost) {
+            cost.remove("crashPoints");
+        }
         if (version >= 7 || (version >= 5 && !hadOtherTries())) {
-            return; // Versions 6 and 7 only added fields that a line may leave out.
+            return; // Otherwise versions 6 and 7 only added fields that a line may leave out.
         }
         if (line.at("/lesson/observation") instanceof ObjectNode observation) {
             migrateTry(line, observation);

@@ -6,20 +6,15 @@ import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 
-/// Limits the restarts of a try, and spends them first on crashes at events that the search has not tried.
+/// Limits the restarts of a try.
 public final class RestartBudget {
-    private final Set<String> tried;
     private int remaining;
 
-    /// @param tried the [crash points][#crashPoint] of earlier tries
-    public RestartBudget(int restarts, Set<String> tried) {
+    public RestartBudget(int restarts) {
         this.remaining = restarts;
-        this.tried = new HashSet<>(tried);
     }
 
     /// A failed write counts, because most programs exit after one.
@@ -29,13 +24,6 @@ public final class RestartBudget {
                         fault.needs(), List.of(Control.KILL, Control.POWER, Control.STOP));
     }
 
-    /// The fault of a strike and its event; empty if it has no event, or restarts no node.
-    public static Optional<String> crashPoint(Strike strike) {
-        return Optional.ofNullable(strike.trigger())
-                .filter(trigger -> restarts(strike.fault()))
-                .map(trigger -> strike.fault().kind() + " " + trigger.text());
-    }
-
     /// The same window with only the faults that can still be afforded.
     public Window narrow(Window window) {
         return window.narrowed(
@@ -43,17 +31,13 @@ public final class RestartBudget {
                 window.replicas());
     }
 
-    /// Returns the strikes that can be afforded, in their order.
+    /// Returns the strikes that can be afforded, in their order. Those that wait for an event are paid first.
     public List<Strike> spend(List<Strike> strikes, int nodes) {
-        List<Strike> untriedFirst = new ArrayList<>();
-        List<Strike> repeated = new ArrayList<>();
-        for (Strike strike : strikes) {
-            (crashPoint(strike).map(tried::add).orElse(false) ? untriedFirst : repeated)
-                    .add(strike);
-        }
-        untriedFirst.addAll(repeated);
         List<Strike> afforded = new ArrayList<>(strikes);
-        for (Strike strike : untriedFirst) {
+        for (Strike strike :
+                strikes.stream()
+                        .sorted(Comparator.comparing(it -> it.trigger() == null))
+                        .toList()) {
             int price = price(strike.fault(), nodes);
             if (price <= remaining) {
                 remaining -= price;

@@ -206,6 +206,7 @@ final class AccountingTest {
                             List.of(),
                             List.of(),
                             null,
+                            null,
                             null);
             Observation seen =
                     new Observation(

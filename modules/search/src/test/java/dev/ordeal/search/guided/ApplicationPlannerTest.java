@@ -108,9 +108,11 @@ final class ApplicationPlannerTest {
                                 List.of(),
                                 List.of(),
                                 null,
+                                null,
                                 null);
                 search.learn(
-                        search.delta(new Observation(result, "", "", 1, 0, Map.of(), measured)));
+                        search.delta(new Observation(result, "", "", 1, 0, Map.of(), measured)),
+                        /* syscalls= */ 0);
             }
         }
         return plans;

@@ -85,7 +85,8 @@ final class GuidedPlansTest {
                                 1,
                                 1_000_000_000,
                                 seen,
-                                TestMeasurements.NONE)));
+                                TestMeasurements.NONE)),
+                /* syscalls= */ 0);
     }
 
     @Test
@@ -192,7 +193,8 @@ final class GuidedPlansTest {
         search.learn(
                 search.delta(
                         new Observation(
-                                result, "", "", 1, 1_000_000_000, seen, TestMeasurements.NONE)));
+                                result, "", "", 1, 1_000_000_000, seen, TestMeasurements.NONE)),
+                /* syscalls= */ 0);
         return search;
     }
 
@@ -361,7 +363,8 @@ final class GuidedPlansTest {
         GuidedPlans search = new GuidedPlans(space);
         Measurements measured = TestMeasurements.withCounted("kill all", "partition one");
         search.learn(
-                search.delta(new Observation(ExitCode.VALID, "", "", 1, 0, Map.of(), measured)));
+                search.delta(new Observation(ExitCode.VALID, "", "", 1, 0, Map.of(), measured)),
+                /* syscalls= */ 0);
 
         assertThat(Reach.of(space, search).expected())
                 .containsEntry(

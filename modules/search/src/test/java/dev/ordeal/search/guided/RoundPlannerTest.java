@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("landing")
 final class RoundPlannerTest {
-    private static final StartCost EXPENSIVE = new StartCost(13_000, 2_000, List.of());
+    private static final StartCost EXPENSIVE = new StartCost(13_000, 2_000);
 
     private static List<Scenario> tries(int count, @Nullable StartCost cost, Space.Part... fixed) {
         RunSpec calm = Specs.ofRegisters("etcd", 3);
@@ -55,9 +55,15 @@ final class RoundPlannerTest {
                             plan.spec().time().toNanos() - 1);
             search.learn(
                     search.delta(
-                            new Observation(ExitCode.VALID, "", "", 1, SECOND, seen, measured)));
+                            new Observation(ExitCode.VALID, "", "", 1, SECOND, seen, measured)),
+                    /* syscalls= */ 0);
         }
         return plans;
+    }
+
+    /// The rounds of the first pass have a purpose.
+    private static boolean hasDrawnRounds(Scenario plan) {
+        return plan.laterRounds().stream().anyMatch(round -> round.purpose().isEmpty());
     }
 
     private static long restarts(Scenario plan) {
@@ -69,9 +75,8 @@ final class RoundPlannerTest {
 
     @Test
     void aCheapStartOrAGivenTimeKeepsOneRound() {
-        assertThat(tries(10, null)).allMatch(plan -> plan.laterRounds().isEmpty());
-        assertThat(tries(10, EXPENSIVE, Space.Part.TIME))
-                .allMatch(plan -> plan.laterRounds().isEmpty());
+        assertThat(tries(10, null)).allMatch(plan -> !hasDrawnRounds(plan));
+        assertThat(tries(10, EXPENSIVE, Space.Part.TIME)).allMatch(plan -> !hasDrawnRounds(plan));
     }
 
     @Test
@@ -81,11 +86,11 @@ final class RoundPlannerTest {
                 IntStream.range(1, plans.size())
                         .filter(index -> index % 6 != 1) // These may be kept plans with new tails.
                         .mapToObj(plans::get)
-                        .filter(plan -> !plan.laterRounds().isEmpty())
+                        .filter(RoundPlannerTest::hasDrawnRounds)
                         .toList();
 
-        assertThat(plans.subList(0, 3)).allMatch(plan -> plan.laterRounds().isEmpty());
-        assertThat(plans.get(5).laterRounds()).isNotEmpty();
+        assertThat(plans.subList(0, 3)).allMatch(plan -> !hasDrawnRounds(plan));
+        assertThat(plans.get(4)).matches(RoundPlannerTest::hasDrawnRounds);
         assertThat(plans.get(7).laterRounds()).isEmpty();
         assertThat(withRounds)
                 .hasSizeBetween(25, 48)
@@ -98,8 +103,8 @@ final class RoundPlannerTest {
 
     @Test
     void upToFifteenRoundsFillTheTimeThatThePriceOfTheStartJustifies() {
-        StartCost busy = new StartCost(4_000, 8_000, List.of());
-        StartCost quiet = new StartCost(13_000, 100, List.of());
+        StartCost busy = new StartCost(4_000, 8_000);
+        StartCost quiet = new StartCost(13_000, 100);
         long justifiedNanos = 8 * busy.inCallsOfLoad() * SECOND / busy.callsPerSecond();
         Scenario plan = tries(5, busy, Space.Part.NODES).getLast();
 
@@ -153,17 +158,16 @@ final class RoundPlannerTest {
     }
 
     @Test
-    void restartsGoToUntriedCrashPointsFirst() {
-        Strike tried = at("fsync wal", "kill one");
-        Strike untried = at("rename snapshot", "kill one");
+    void restartsGoToCrashesAtEventsFirst() {
+        Strike timed = at("fsync wal", "kill one").triggeredBy(null);
+        Strike atRename = at("rename snapshot", "kill one");
         Strike pause = at("fsync wal", "pause one");
         Strike blackout = at("fsync wal", "power all");
-        RestartBudget budget =
-                new RestartBudget(4, Set.of(RestartBudget.crashPoint(tried).orElseThrow()));
+        RestartBudget budget = new RestartBudget(4);
 
-        assertThat(budget.spend(List.of(tried, pause, blackout, untried), 3))
-                .containsExactly(pause, blackout, untried);
-        assertThat(budget.spend(List.of(tried), 3)).isEmpty();
+        assertThat(budget.spend(List.of(timed, pause, blackout, atRename), 3))
+                .containsExactly(pause, blackout, atRename);
+        assertThat(budget.spend(List.of(timed), 3)).isEmpty();
     }
 
     private static Strike at(String event, String fault) {

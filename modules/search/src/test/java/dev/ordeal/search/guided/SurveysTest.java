@@ -100,7 +100,7 @@ final class SurveysTest {
         List<Scenario> plans = new ArrayList<>();
         while (plans.size() < tries) {
             plans.add(search.plan(search.tries()));
-            search.learn(search.delta(result.apply(plans.getLast())));
+            search.learn(search.delta(result.apply(plans.getLast())), /* syscalls= */ 0);
         }
         return plans;
     }

@@ -20,7 +20,8 @@ import java.util.function.Supplier;
 /// A slow recovery does not postpone the rest of the plan: the strikes that it overlaps are skipped. So a planned time is always a time
 /// of the load, which shrinking and mutations rely on.
 public final class Rounds {
-    private static final String NOT_RECOVERED =
+    /// Why a strike is skipped whose time has passed when its round begins.
+    public static final String NOT_RECOVERED =
             "the cluster had not recovered from the previous round";
 
     private final Cluster cluster;
