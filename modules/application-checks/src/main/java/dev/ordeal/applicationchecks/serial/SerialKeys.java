@@ -25,6 +25,8 @@ public final class SerialKeys {
     private static final Pattern NUMBER =
             Pattern.compile("(?<!\\d|:\\d\\d\\.)(7\\d{5})(?=(\\d\\d0*)?(?!\\d))");
 
+    private static final Pattern KEY = Pattern.compile("k7\\d{5}(" + SECOND_ROLE + ")?");
+
     private SerialKeys() {}
 
     /// The key of an episode, counted from 0.
@@ -33,7 +35,7 @@ public final class SerialKeys {
     }
 
     public static boolean isKey(String key) {
-        return key.matches("k7\\d{5}(" + SECOND_ROLE + ")?");
+        return KEY.matcher(key).matches();
     }
 
     /// The other key of an episode whose requests have two, such as a transfer.

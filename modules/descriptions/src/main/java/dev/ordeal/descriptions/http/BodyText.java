@@ -27,6 +27,8 @@ public final class BodyText {
     /// The types that can declare a charset inside of their body, where Ordeal does not look for it.
     private static final Pattern MARKUP = Pattern.compile("(?i)(text/html|[^;]*[/+]xml)\\b");
 
+    private static final Pattern COMMA = Pattern.compile("\\s*,\\s*");
+
     private BodyText() {}
 
     /// Decodes a complete body.
@@ -35,7 +37,7 @@ public final class BodyText {
     static String of(byte[] body, Map<String, String> headers) throws IOException {
         byte[] bytes = body;
         String codings = headers.getOrDefault("Content-Encoding", "").toLowerCase(Locale.ROOT);
-        for (String coding : List.of(codings.split("\\s*,\\s*", -1)).reversed()) {
+        for (String coding : List.of(COMMA.split(codings, -1)).reversed()) {
             bytes = bytes.length == 0 ? bytes : decompressed(bytes, coding);
         }
         return decodeText(bytes, headers.getOrDefault("Content-Type", ""));

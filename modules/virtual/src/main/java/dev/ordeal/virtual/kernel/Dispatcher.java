@@ -49,8 +49,12 @@ final class Dispatcher {
         }
     }
 
+    /// The method that simulates a call, and the object of this program that has the method.
+    private record Target(Handler handler, Object instance) {}
+
     private final Program program;
     private final Object[] handlers;
+    private final Map<SystemCall, Target> targets = new EnumMap<>(SystemCall.class);
 
     Dispatcher(Program program) {
         this.program = program;
@@ -121,8 +125,8 @@ final class Dispatcher {
 
     private Result simulate(LinuxThread thread, Row.Simulated row) {
         try {
-            Result result =
-                    Handler.of(thread.call, row.handlers()).call(instance(row.handlers()), thread);
+            Target target = findTarget(thread.call, row.handlers());
+            Result result = target.handler.call(target.instance, thread);
             if (row.cost() == Cost.DISK) {
                 program.advanceClock(DiskAccess.NANOS);
             }
@@ -132,6 +136,15 @@ final class Dispatcher {
                     "file names must be UTF-8, and beyond ASCII Ordeal needs a locale such as LC_ALL=C.UTF-8",
                     EILSEQ);
         }
+    }
+
+    private Target findTarget(SystemCall call, Class<?> type) {
+        Target target = targets.get(call);
+        if (target == null) {
+            target = new Target(Handler.of(call, type), instance(type));
+            targets.put(call, target);
+        }
+        return target;
     }
 
     private Object instance(Class<?> type) {

@@ -20,6 +20,7 @@ import java.util.regex.Pattern;
 final class Http implements Protocol {
     private static final Pattern REQUEST_LINE = Pattern.compile("([A-Z-]+ \\S+) HTTP/1\\.[01]");
     private static final Pattern STATUS_LINE = Pattern.compile("HTTP/1\\.[01] ([0-9]{3}.*)");
+    private static final Pattern END_OF_METHOD_OR_PATH = Pattern.compile("[ ?]");
     private static final Pattern SHOWN_HEADER =
             Pattern.compile("idempotency|^if-(none-)?match$|^location$");
     private static final Pattern SECRET_HEADER =
@@ -117,7 +118,7 @@ final class Http implements Protocol {
     }
 
     private void emitRequest() {
-        String[] words = request.head.split("[ ?]", 3);
+        String[] words = END_OF_METHOD_OR_PATH.split(request.head, 3);
         openMethods.add(words[0]);
         out.accept(
                 new Decoded.Request(

@@ -156,6 +156,11 @@ public final class Shapes {
     }
 
     private static boolean isHex(String word) {
-        return word.chars().allMatch(HexFormat::isHexDigit);
+        for (int i = 0; i < word.length(); i++) {
+            if (!HexFormat.isHexDigit(word.charAt(i))) {
+                return false;
+            }
+        }
+        return true;
     }
 }
