@@ -16,8 +16,18 @@ import java.util.Map;
 /// It requires one order for everybody, in which each look shows the current state. That is what snapshot isolation and serializability
 /// promise, and more than the weaker levels do. So an order proves any [Promise], but a conflict must be confirmed.
 final class Moments {
+    /// How far the order must follow real time, whether or not the level promises that.
+    enum RealTime {
+        /// A transaction begins after all that returned before its invocation.
+        FOR_ALL,
+        /// A transaction that writes commits after all that returned before its invocation. Reads may be stale.
+        FOR_WRITES,
+        IGNORED
+    }
+
     private final Footprints footprints;
     private final Promise promise;
+    private final RealTime realTime;
     private final History history;
     private final Polygraph graph;
     private final int[] committed;
@@ -30,7 +40,13 @@ final class Moments {
     /// By moment: its transaction, or -1 for one that only stands for real time.
     private final Ints owners = new Ints();
 
-    private Moments(Footprints footprints, Promise promise, int[] committed, Budget budget) {
+    private Moments(
+            Footprints footprints,
+            Promise promise,
+            RealTime realTime,
+            int[] committed,
+            Budget budget) {
+        this.realTime = realTime;
         this.footprints = footprints;
         this.promise = promise;
         this.committed = committed;
@@ -42,15 +58,20 @@ final class Moments {
 
     /// Returns some transactions that have no such order, ascending; none if all have one.
     static int[] findConflict(
-            Footprints footprints, Promise promise, int[] committed, Budget budget) {
-        return new Moments(footprints, promise, committed, budget).solve();
+            Footprints footprints,
+            Promise promise,
+            RealTime realTime,
+            int[] committed,
+            Budget budget) {
+        return new Moments(footprints, promise, realTime, committed, budget).solve();
     }
 
     private int[] solve() {
         addMoments();
         if (promise.time() == Time.PROCESS) {
             addProcessOrder();
-        } else if (promise.time() == Time.REAL) {
+        }
+        if (realTime != RealTime.IGNORED) {
             addRealTime();
         }
         addVersions();
@@ -142,8 +163,11 @@ final class Moments {
                     hasSuccessor = false;
                 }
                 graph.addEdge(commit[i], latest);
-            } else if (latest >= 0) {
+            } else if (latest >= 0 && realTime == RealTime.FOR_ALL) {
                 graph.addEdge(latest, first[i]);
+                hasSuccessor = true;
+            } else if (latest >= 0 && footprints.writes[i].length > 0) {
+                graph.addEdge(latest, commit[i]);
                 hasSuccessor = true;
             }
         }
@@ -178,7 +202,7 @@ final class Moments {
                 continue;
             }
             boolean isImplied =
-                    promise.time() == Time.REAL
+                    realTime != RealTime.IGNORED
                             && history.returnRank(earlier) < history.invokeRank(later);
             if (!isImplied) {
                 graph.addEdge(commit[earlier], commit[later]);

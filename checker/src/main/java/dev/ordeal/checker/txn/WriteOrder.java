@@ -3,6 +3,8 @@ package dev.ordeal.checker.txn;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.txn.Anomaly.Kind;
+import dev.ordeal.checker.txn.Moments.RealTime;
+import dev.ordeal.checker.txn.Promise.Time;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -20,6 +22,9 @@ final class WriteOrder {
 
     /// The steps for one search of some of the transactions.
     private static final long STEPS = 100_000_000;
+
+    /// The limit of [#hasOrderWithWritesInRealTime]. Histories with 100 clients need up to a quarter of it.
+    private static final long STEPS_PER_TRANSACTION = 1_000;
 
     private final VersionOrder order;
     private final Promise promise;
@@ -56,7 +61,11 @@ final class WriteOrder {
 
     /// Returns some transactions that no order explains; none if an order exists.
     private int[] findUnorderable() {
-        int[] conflict = findConflict();
+        if (promise.time() == Time.NONE && hasOrderWithWritesInRealTime()) {
+            return new int[0];
+        }
+        RealTime promised = promise.time() == Time.REAL ? RealTime.FOR_ALL : RealTime.IGNORED;
+        int[] conflict = findConflict(promised, order.budget.part());
         if (conflict.length == 0 || isImpossible(conflict, promise, STEPS)) {
             return conflict;
         }
@@ -71,10 +80,20 @@ final class WriteOrder {
         return search.isConsistent() && search.isPossible() ? new int[0] : committed;
     }
 
-    private int[] findConflict() {
-        Budget budget = order.budget.part();
+    /// Whether a short search finds an order in which the writes also follow real time. Most stores have such an order, and it is far
+    /// easier to find: without real time, a wrong choice leads to a conflict only many transactions later.
+    private boolean hasOrderWithWritesInRealTime() {
         try {
-            return Moments.findConflict(footprints, promise, committed, budget);
+            Budget budget = order.budget.part(STEPS_PER_TRANSACTION * committed.length);
+            return findConflict(RealTime.FOR_WRITES, budget).length == 0;
+        } catch (Exhausted e) {
+            return false;
+        }
+    }
+
+    private int[] findConflict(RealTime realTime, Budget budget) {
+        try {
+            return Moments.findConflict(footprints, promise, realTime, committed, budget);
         } finally {
             budget.release();
         }
