@@ -6,6 +6,7 @@ import dev.ordeal.checker.model.AppendList;
 import dev.ordeal.checker.model.Bank;
 import dev.ordeal.checker.model.Counter;
 import dev.ordeal.checker.model.KeyValue;
+import dev.ordeal.checker.model.ListsAndTexts;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.MonotonicIds;
 import dev.ordeal.checker.model.Mutex;
@@ -13,6 +14,8 @@ import dev.ordeal.checker.model.Queue;
 import dev.ordeal.checker.model.UniqueIds;
 import dev.ordeal.checker.model.UnorderedQueue;
 import dev.ordeal.checker.model.ValueSet;
+import dev.ordeal.checker.model.VersionedRegister;
+import dev.ordeal.checker.model.WatchedRegister;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
@@ -64,6 +67,24 @@ final class Engines {
                             KeyValue.class::isInstance,
                             100,
                             AppendedTexts::decide),
+                    new Engine(
+                            "lists",
+                            "the reads show the order of the appends",
+                            ListsAndTexts.class::isInstance,
+                            300,
+                            AppendedLists::decide),
+                    new Engine(
+                            "watches",
+                            "the watches show the order of the writes",
+                            WatchedRegister.class::isInstance,
+                            300,
+                            WatchedValues::decide),
+                    new Engine(
+                            "versions",
+                            NO_SEARCH,
+                            VersionedRegister.class::isInstance,
+                            30,
+                            FallingVersions::decide),
                     distinct("distinct-queue", Queue.Discipline.FIFO, UniqueValueQueue::decide),
                     new Engine(
                             "queue-elements",
@@ -126,7 +147,7 @@ final class Engines {
                     new Turns.Entry(Search::start, 0),
                     new Turns.Entry(Porcupine::start, 1),
                     new Turns.Entry(Beam::new, 1),
-                    new Turns.Entry(PossibleStates::new, 2_000_000));
+                    new Turns.Entry(PossibleStates::new, 500_000));
 
     /// For deciding: where one search is lost, another may not be.
     static final List<Engine> ALL =

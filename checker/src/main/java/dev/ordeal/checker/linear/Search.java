@@ -537,6 +537,21 @@ final class Search<S> implements Resumable {
                 return true;
             }
         }
+        return blindKinds.isEmpty() && transitions.knowsDeadEnds() && hasLostOpenOperation();
+    }
+
+    /// Whether any open operation will never fit. If no operation resets the state, one that was skipped is lost for good, and the
+    /// search would try all orders of the others until its return.
+    private boolean hasLostOpenOperation() {
+        for (int s = 0; s < occupant.length; s++) {
+            int goal = occupant[s];
+            if (isOpen(s)
+                    && transitions.neverFits(state, kind[goal])
+                    && !isRescued(goal, invokedBefore[level[goal]])) {
+                lostLevel = Math.max(lostLevel, level[goal]);
+                return true;
+            }
+        }
         return false;
     }
 

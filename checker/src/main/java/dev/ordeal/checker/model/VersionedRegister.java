@@ -54,6 +54,25 @@ public record VersionedRegister(String name, boolean gapless)
         };
     }
 
+    /// Versions only rise, so a state leads to no call that reports a version which the state has passed.
+    @Override
+    public boolean leadsTo(Held state, Call goal) {
+        return findVersion(goal).map(version -> version > state.version).orElse(true)
+                || (goal.f().equals("read") && step(state, goal).isPresent());
+    }
+
+    /// Returns the version that a call has read or written, if its response says that.
+    public static Optional<Long> findVersion(Call call) {
+        return call.mayHaveHappened() && pair(call, call.answer()).version instanceof Long version
+                ? Optional.of(version)
+                : Optional.empty();
+    }
+
+    @Override
+    public boolean rescues(Call call, Call goal) {
+        return false;
+    }
+
     private static Optional<Held> looked(Held state, Object version) {
         if (!(version instanceof Long number)) {
             return Optional.of(state);

@@ -52,6 +52,13 @@ class DrawnShapesTest {
         "register, writes-follow-reads, false, 3, 1, 0, 20, false, valid",
         "append-list, linearizable, false, 40, 1, 5, 0, false, valid",
         "monotonic-ids, linearizable, false, 40, 1, 0, 0, true, violated",
+        "rw-register, serializable, false, 100, 100, 0, 0, false, valid",
+        "rw-register, cursor-stability, false, 100, 100, 0, 0, false, valid",
+        "kv-lists, linearizable, false, 40, 1, 0, 0, false, valid",
+        "watch, linearizable, false, 40, 1, 0, 0, false, valid",
+        "watch, linearizable, false, 40, 1, 0, 0, true, violated",
+        "revision-register, linearizable, false, 40, 1, 5, 0, false, valid",
+        "revision-register, linearizable, false, 40, 1, 0, 0, true, violated",
         "register, linearizable, true, 30, 1, 0, 0, false, valid",
         "register, linearizable, true, 30, 1, 0, 0, true, violated",
     })
