@@ -23,6 +23,9 @@ final class Cores {
     private static final long MAX_STEPS = 20_000_000;
     private static final int MORE_STEPS = 10;
 
+    /// An engine without a general search gets at least this many steps for each operation, so that it decides a long part at once.
+    private static final long LINEAR_STEPS = 20;
+
     /// For a brief attempt: the number of subsets that may have an order. One that stays undecided counts as several.
     private static final int BRIEF_PATIENCE = 100;
 
@@ -125,8 +128,10 @@ final class Cores {
             for (Engine engine : Engines.SINGLE) {
                 budget.steps(weakened.size());
                 // Where one engine needs too many steps, another one may not.
-                Decision decision =
-                        Linearizability.decide(weakened, model, engine, budget.part(steps));
+                long linearSteps =
+                        engine.equals(Engines.SEARCH) ? 0 : LINEAR_STEPS * weakened.size();
+                Budget own = budget.part(Math.max(steps, linearSteps));
+                Decision decision = Linearizability.decide(weakened, model, engine, own);
                 if (decision instanceof Decision.Linearizable
                         || decision instanceof Decision.NotLinearizable) {
                     patience -= decision instanceof Decision.Linearizable ? 1 : 0;

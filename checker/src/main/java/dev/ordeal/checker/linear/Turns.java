@@ -12,13 +12,18 @@ import org.jspecify.annotations.Nullable;
 /// result is the same on every machine.
 ///
 /// The search that has come furthest gets longer turns. Of equals that is the first one, which is the best at proving that there is no
-/// order.
+/// order. While that search is on course to finish, the turns of the others are shorter still. While it is stuck, a search that can
+/// only prove violations gets long turns too.
 final class Turns {
     /// About a fifth of a millisecond.
     private static final long FIRST_TURN = 20_000;
 
     private static final long LONGEST_TURN = 10_000_000;
     private static final int LONG_TURN_FACTOR = 4;
+    private static final int SHORT_TURN_DIVISOR = 8;
+
+    /// A search is on course if, at the pace of its last turn, it would cover the whole part in this number of turns.
+    private static final int TURNS_ON_COURSE = 200;
 
     /// The memory of the first search. What it needs grows exponentially with the concurrency, so more would seldom help. A larger
     /// bound still raises it, to a fraction of that bound.
@@ -47,6 +52,9 @@ final class Turns {
         @Nullable Resumable search;
         long allowedWork;
         int furthestRank = -1;
+
+        /// By how many ranks its last turn has raised `furthestRank`.
+        int advance;
 
         Player(Entry entry, Budget budget) {
             this.entry = entry;
@@ -100,11 +108,11 @@ final class Turns {
                 if (first.allowedWork < player.entry.delay && players.contains(first)) {
                     continue;
                 }
-                long work = player.equals(favourite) ? LONG_TURN_FACTOR * turn : turn;
-                Decision decision = takeTurn(player, work);
+                Decision decision = takeTurn(player, scaleTurn(turn, player, favourite));
                 if (decision instanceof Decision.Unfit) {
                     players.remove(player);
                     player.search = null;
+                    player.advance = 0;
                     player.budget.release();
                 } else if (decision != null) {
                     return decision;
@@ -113,6 +121,16 @@ final class Turns {
             favourite = chooseFavourite();
         }
         return new Decision.Open(whyOpen, progress);
+    }
+
+    private long scaleTurn(long turn, Player player, Player favourite) {
+        boolean provesOnly = player.search != null && player.furthestRank < 0;
+        if (player.equals(favourite) || (provesOnly && favourite.advance == 0)) {
+            return LONG_TURN_FACTOR * turn;
+        }
+        int ranks = part.invokeRank(part.size() - 1) - part.invokeRank(0);
+        boolean isOnCourse = (long) favourite.advance * TURNS_ON_COURSE > ranks;
+        return isOnCourse ? turn / SHORT_TURN_DIVISOR : turn;
     }
 
     /// Returns null if the search goes on, and [Decision.Unfit] if it has ended without a result.
@@ -125,6 +143,7 @@ final class Turns {
                 player.search = search;
             }
             Decision decision = search.resume(player.allowedWork);
+            player.advance = search.furthestRank() - player.furthestRank;
             player.furthestRank = search.furthestRank();
             return decision;
         } catch (Exhausted e) {

@@ -110,9 +110,15 @@ public record Call(String f, Object key, Object argument, Result result, Outcome
         if (value instanceof Long number) {
             return Optional.of(number);
         }
+        // Most texts are no numbers, and an exception takes longer than the step of a model.
+        if (!(value instanceof String text)
+                || text.isEmpty()
+                || !Character.isDigit(text.charAt(text.length() - 1))
+                || !(Character.isDigit(text.charAt(0)) || text.charAt(0) == '-')) {
+            return Optional.empty();
+        }
         try {
-            return Optional.of(Long.valueOf(value.toString()))
-                    .filter(number -> number.toString().equals(value));
+            return Optional.of(Long.valueOf(text)).filter(number -> number.toString().equals(text));
         } catch (NumberFormatException e) {
             return Optional.empty();
         }
