@@ -9,6 +9,8 @@ import java.util.List;
 
 /// Runs the commands that must start quickly, in one process. The launcher calls it once, so that the JVM archives their classes.
 final class Training {
+    private static final int CROWD = 40;
+
     /// The arguments are histories, and at the end an `ordeal.yaml`.
     public static void main(String[] files) throws IOException {
         // Else each start would open every jar before that of the command line, to find this class.
@@ -39,10 +41,41 @@ final class Training {
             var unused = LinuxCluster.whyNot();
         }
         // Last, because a usual check hides the tested systems from its thread.
+        String crowded = writeCrowdedHistory(Path.of(files[0]).resolveSibling("crowded.jsonl"));
         for (List<String> command :
-                List.of(check, checkOfJepsen(Path.of(files[0]).resolveSibling("jepsen")), run)) {
+                List.of(
+                        check,
+                        List.of("check", crowded, "--model", "register"),
+                        List.of(
+                                "check",
+                                files[0],
+                                "--model",
+                                "register",
+                                "--consistency",
+                                "sequential"),
+                        checkOfJepsen(Path.of(files[0]).resolveSibling("jepsen")),
+                        run)) {
             var unused = Ordeal.withoutPicocli(command);
         }
+    }
+
+    /// Writes a history with so many concurrent writes before a stale read that all searches take turns, and returns its path.
+    private static String writeCrowdedHistory(Path file) throws IOException {
+        String line =
+                "{\"time\":%s,\"process\":%s,\"type\":\"%s\",\"f\":\"%s\",\"key\":\"x\",\"value\":%s}";
+        List<String> lines = new ArrayList<>();
+        for (String type : List.of("invoke", "ok")) {
+            for (int process = 0; process < CROWD; process++) {
+                lines.add(line.formatted(lines.size(), process, type, "write", process / 2));
+            }
+        }
+        for (int value = CROWD / 2 - 1; value >= 0; value--) {
+            lines.add(line.formatted(lines.size(), 0, "invoke", "write", value));
+            lines.add(line.formatted(lines.size(), 0, "ok", "write", value));
+            lines.add(line.formatted(lines.size(), 0, "invoke", "read", "null"));
+            lines.add(line.formatted(lines.size(), 0, "ok", "read", Math.max(value, 1)));
+        }
+        return Files.write(file, lines).toString();
     }
 
     /// Writes a directory of violated histories in Jepsen's formats, which need the search, and returns the command that checks it.

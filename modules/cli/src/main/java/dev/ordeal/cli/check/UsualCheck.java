@@ -1,7 +1,7 @@
 package dev.ordeal.cli.check;
 
-import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
+import dev.ordeal.checker.txn.ConsistencyModel;
 import dev.ordeal.cli.terminal.RunPath;
 import java.io.File;
 import java.io.PrintWriter;
@@ -12,14 +12,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/// The common form `ordeal check PATH… --model MODEL [--json]`. It needs no picocli, which takes longer to start than judging a small file.
-public record UsualCheck(List<Path> paths, String model, boolean json) {
+/// The common form `ordeal check PATH… --model MODEL [--consistency LEVEL] [--json]`. It needs no picocli, which takes longer to start than judging a small file.
+///
+/// @param check its name, such as `linearizable register`
+public record UsualCheck(List<Path> paths, String check, boolean json) {
     static Optional<UsualCheck> of(List<String> arguments) {
         if (arguments.isEmpty() || !arguments.getFirst().equals("check")) {
             return Optional.empty();
         }
         List<Path> paths = new ArrayList<>();
         String model = "";
+        String level = "";
         boolean json = false;
         for (int i = 1; i < arguments.size(); i++) {
             String word = arguments.get(i);
@@ -28,16 +31,34 @@ public record UsualCheck(List<Path> paths, String model, boolean json) {
             } else if (word.equals("--model") && model.isEmpty() && i + 1 < arguments.size()) {
                 i++;
                 model = arguments.get(i);
+            } else if (word.equals("--consistency")
+                    && level.isEmpty()
+                    && i + 1 < arguments.size()
+                    && !arguments.get(i + 1).isEmpty()) {
+                i++;
+                level = arguments.get(i);
             } else if (!word.matches("[-@].*") && hasOnlyFiles(Path.of(word))) {
                 paths.add(Path.of(word));
             } else {
                 return Optional.empty();
             }
         }
-        String name = model;
-        Stream<Model<?>> known = Models.all().stream().filter(it -> it.name().equals(name));
-        boolean usual = !paths.isEmpty() && known.anyMatch(it -> !it.needsInitial());
-        return usual ? Optional.of(new UsualCheck(paths, name, json)) : Optional.empty();
+        List<String> levels = listLevels(model);
+        if (paths.isEmpty() || levels.isEmpty() || !(level.isEmpty() || levels.contains(level))) {
+            return Optional.empty();
+        }
+        String check = (level.isEmpty() ? levels.getLast() : level) + " " + model;
+        return Optional.of(new UsualCheck(paths, check, json));
+    }
+
+    /// Lists the levels at which a model needs no further option. The last one is its default.
+    private static List<String> listLevels(String model) {
+        if (model.equals("list-append") || model.equals("rw-register")) {
+            return Stream.of(ConsistencyModel.values()).map(ConsistencyModel::title).toList();
+        }
+        return Models.all().stream().anyMatch(it -> it.name().equals(model) && !it.needsInitial())
+                ? List.of("sequential", "linearizable")
+                : List.of();
     }
 
     /// A run may need plugins, and a directory with directories may hold runs.
@@ -60,6 +81,6 @@ public record UsualCheck(List<Path> paths, String model, boolean json) {
     }
 
     int answer(PrintWriter out, PrintWriter err) {
-        return CheckCommand.of(paths, json).answer("linearizable " + model, out, err);
+        return CheckCommand.of(paths, json).answer(check, out, err);
     }
 }

@@ -32,6 +32,14 @@ final class UsualCheckTest {
         Files.writeString(folder.resolve("good"), GOOD);
         Files.writeString(
                 folder.resolve("stale"), GOOD.replace("\"value\":1}\n", "\"value\":2}\n"));
+        Files.writeString(
+                folder.resolve("transactions"),
+                """
+                {"time":4000,"process":0,"type":"invoke","f":"txn","value":[["w","x",1]]}
+                {"time":5000,"process":0,"type":"ok","f":"txn","value":[["w","x",1]]}
+                {"time":6000,"process":1,"type":"invoke","f":"txn","value":[["r","x",null]]}
+                {"time":7000,"process":1,"type":"ok","f":"txn","value":[["r","x",null]]}
+                """);
         Files.writeString(folder.resolve("broken"), "{\"type\":\n");
     }
 
@@ -48,6 +56,10 @@ final class UsualCheckTest {
                 "check --model register @good @stale @broken",
                 "check @ --model register",
                 "check @good --model queue",
+                "check @stale --consistency sequential --model register",
+                "check @transactions --model rw-register",
+                "check @transactions --model rw-register --consistency snapshot-isolation",
+                "check @transactions --model list-append --json",
                 "check @stale --json --model cas-register"
             })
     void givesTheSameResultAsCheckCommand(String arguments) {
@@ -88,6 +100,8 @@ final class UsualCheckTest {
                 "check @missing --model register",
                 "check @good --model register --engine search",
                 "check @good --model",
+                "check @good --model register --consistency serializable",
+                "check @good --model rw-register --consistency sequential",
                 "check - --model register",
                 "check . --model register"
             })
