@@ -4,6 +4,7 @@ import dev.ordeal.benchmarks.checker.Shape;
 import dev.ordeal.benchmarks.checker.ShapeTimer;
 import dev.ordeal.benchmarks.checker.ShapeTimer.Timing;
 import dev.ordeal.benchmarks.checker.Subject;
+import dev.ordeal.cli.terminal.ProgressLine;
 import dev.ordeal.cli.terminal.Table;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.session.Program;
@@ -66,6 +67,18 @@ final class ShapeBench {
                     && (!shape.hasStaleAnswer() || verdicts.contains("valid"));
         }
 
+        boolean isUndecided() {
+            return library.verdict().equals("undecided")
+                    || (command != null && command.verdict().equals("undecided"));
+        }
+
+        /// Returns how much longer than the easiest shape the check took, in the library or as a command, whichever is more.
+        double computeLossMillis(double libraryBaseline, double commandBaseline) {
+            return Math.max(
+                    library.millis() - libraryBaseline,
+                    command == null ? 0 : command.millis() - commandBaseline);
+        }
+
         String describeVerdict() {
             boolean differs = command != null && !command.verdict().equals(library.verdict());
             return (isWrong() ? "WRONG: " : "")
@@ -89,26 +102,13 @@ final class ShapeBench {
                                 .limit(LIBRARY_BASELINES)
                                 .toList());
         double commandBaseline = libraryOnly ? 0 : measureCommand(timer, easiest);
-        List<Row> rows = new ArrayList<>();
-        for (Subject subject : subjects) {
-            // A shape does not depend on which others are drawn.
-            SplittableRandom random =
-                    new SplittableRandom(31 * seed + subject.toString().hashCode());
-            for (boolean hasStaleAnswer : List.of(false, true)) {
-                Shape shape = Shape.draw(subject, OPERATIONS, hasStaleAnswer, random);
-                boolean hasCommand = !libraryOnly && !subject.isOwn();
-                rows.add(
-                        new Row(
-                                shape,
-                                timer.timeLibrary(shape),
-                                hasCommand ? timer.timeCommand(shape, Program.name()) : null));
-            }
-        }
+        List<Row> rows = measure(subjects, timer, out);
         rows.sort(
                 Comparator.comparing((Row row) -> !row.isWrong())
                         // The time of an undecided check is only a lower bound.
-                        .thenComparing(row -> !row.library.verdict().equals("undecided"))
-                        .thenComparingDouble(row -> -row.library.millis()));
+                        .thenComparing(row -> !row.isUndecided())
+                        .thenComparingDouble(
+                                row -> -row.computeLossMillis(libraryBaseline, commandBaseline)));
         out.printf(
                 "seed %s, %s operations in each history; CPU time, and its ratio to that of a valid register with 3 clients%n%n",
                 seed, OPERATIONS);
@@ -127,6 +127,30 @@ final class ShapeBench {
         }
         table.print(out, markdown);
         return rows.stream().noneMatch(Row::isWrong);
+    }
+
+    private List<Row> measure(List<Subject> subjects, ShapeTimer timer, PrintWriter out)
+            throws IOException, InterruptedException {
+        List<Row> rows = new ArrayList<>();
+        try (ProgressLine progress = new ProgressLine(out)) {
+            for (Subject subject : subjects) {
+                // A shape does not depend on which others are drawn.
+                SplittableRandom random =
+                        new SplittableRandom(31 * seed + subject.toString().hashCode());
+                for (boolean hasStaleAnswer : List.of(false, true)) {
+                    Shape shape = Shape.draw(subject, OPERATIONS, hasStaleAnswer, random);
+                    progress.printIfDue(
+                            "%s of %s: %s".formatted(rows.size() + 1, 2 * subjects.size(), shape));
+                    boolean hasCommand = !libraryOnly && !subject.isOwn();
+                    rows.add(
+                            new Row(
+                                    shape,
+                                    timer.timeLibrary(shape),
+                                    hasCommand ? timer.timeCommand(shape, Program.name()) : null));
+                }
+            }
+        }
+        return rows;
     }
 
     private static double measureCommand(ShapeTimer timer, Shape shape)
