@@ -7,6 +7,7 @@ import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.model.Absent;
 import dev.ordeal.checker.model.Model;
+import dev.ordeal.checker.model.WatchedRegister;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -19,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 /// history into one without watches: a put that a watch shows after another one is a compare-and-set, and the last put that a watch
 /// shows must take effect before that watch returns.
 ///
-/// The revision from which a watch begins is left out, which can only excuse. If the order that is found breaks such a limit, the search
-/// decides.
+/// The revision from which a watch begins is left out, which can only excuse. If the order that is found breaks such a limit, or values
+/// repeat, [LongestWatch] takes over.
 final class WatchedValues {
     private final Part part;
     private final Budget budget;
@@ -40,10 +41,11 @@ final class WatchedValues {
 
     static Decision decide(Part part, Model<?> model, Budget budget) {
         Decision decision = new WatchedValues(part, budget).decideWithoutRevisions();
-        return decision instanceof Decision.Linearizable(int[] order)
-                        && Verifier.refute(part, model, order, budget).isPresent()
-                ? new Decision.Unfit("a watch begins too late in the order that was tried")
-                : decision;
+        boolean isDecided =
+                decision instanceof Decision.Linearizable(int[] order)
+                        ? Verifier.refute(part, model, order, budget).isEmpty()
+                        : decision instanceof Decision.NotLinearizable;
+        return isDecided ? decision : LongestWatch.decide(part, (WatchedRegister) model, budget);
     }
 
     private Decision decideWithoutRevisions() {

@@ -57,6 +57,7 @@ class DrawnShapesTest {
         "kv-lists, linearizable, false, 40, 1, 0, 0, false, valid",
         "watch, linearizable, false, 40, 1, 0, 0, false, valid",
         "watch, linearizable, false, 40, 1, 0, 0, true, violated",
+        "watch, linearizable, false, 40, 1, 5, 0, false, valid",
         "revision-register, linearizable, false, 40, 1, 5, 0, false, valid",
         "revision-register, linearizable, false, 40, 1, 0, 0, true, violated",
         "register, linearizable, true, 30, 1, 0, 0, false, valid",

@@ -14,8 +14,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/// Compares the engines that translate a history into one of a register with trying all orders.
+/// Compares the engines for lists and watches, which reduce a history to one of a register, with trying all orders.
 class RegisterTranslationTest {
     private static final int HISTORIES = Boolean.getBoolean("ordeal.nightly") ? 300_000 : 6_000;
 
@@ -36,8 +38,9 @@ class RegisterTranslationTest {
                         });
     }
 
-    @Test
-    void watchesOfUniqueValuesAgreeWithTryingAllOrders() {
+    @ParameterizedTest
+    @ValueSource(ints = {2, 100})
+    void watchesAgreeWithTryingAllOrders(int differentValues) {
         compare(
                 "watch",
                 WatchedValues::decide,
@@ -59,7 +62,7 @@ class RegisterTranslationTest {
                                         "watch",
                                         revision,
                                         state -> ((List<?>) state).stream().skip(skipped).toList());
-                        default -> new Ask("put", "v" + number);
+                        default -> new Ask("put", "v" + number % differentValues);
                     };
                 });
     }
