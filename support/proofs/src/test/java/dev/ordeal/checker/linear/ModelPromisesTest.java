@@ -36,6 +36,8 @@ class ModelPromisesTest {
                         List.of("kv-lists", RandomHistories.listsAndTexts()),
                         List.of("append-list", RandomHistories.appendList(2)),
                         List.of("versioned-put", RandomHistories.versionedPuts()),
+                        List.of("versioned-register", RandomHistories.versioned()),
+                        List.of("revision-register", RandomHistories.versioned()),
                         List.of("etcd", RandomHistories.store()))
                 .map(pair -> Arguments.of(pair.get(0), pair.get(1)));
     }
