@@ -85,7 +85,7 @@ final class RunOptions {
                 timeout);
     }
 
-    /// The defaults in which a test's run differs from that of a command.
+    /// The faults and the time that a Java test has by default, which differ from the defaults of `ordeal run`.
     RunChoices defaultsOfRun() {
         return new RunChoices(requestedFaults(), null, null, DEFAULT_TIME, null, null, null, null);
     }

@@ -85,7 +85,8 @@ final class WatchedValues {
                 && puts.put(value, i) == null;
     }
 
-    /// Translates a get or a watch. Returns null if that succeeds, and otherwise a violation or why this engine is unfit.
+    /// Adds a get or a watch to the equivalent history of a register. Returns null if that succeeds, and otherwise a violation, or the
+    /// reason why another algorithm must decide.
     private @Nullable Decision addRead(int read) {
         if (!(part.call(read).result() instanceof Result.Value(Object seen))) {
             return new Decision.Unfit("a read does not say what it saw");

@@ -80,7 +80,7 @@ final class Voters {
 
     /// Ends the doubt about the changes that are complete, after a time in which a write was committed and all voters could hear of them.
     ///
-    /// @param isHealthy whether these nodes were up and connected to each other during that time
+    /// @param isHealthy tests whether the given nodes were up and connected to each other during that time
     void noteCalm(Predicate<Collection<String>> isHealthy) {
         List<String> voters = list(node -> listed.get(node) == Role.VOTER);
         inDoubt.removeIf(node -> {

@@ -553,7 +553,7 @@ final class SshHost extends PublishedHost<RemoteProgram> {
         boolean wasInterrupted = Thread.interrupted();
         try (hosts) {
             Set.copyOf(doors.keySet()).forEach(this::closeDoors);
-            Hosts.runInParallel(List.copyOf(started.keySet()), this::stopAndFetch);
+            Hosts.runInParallel(List.copyOf(started.keySet()), this::stopAndDownloadFiles);
         } finally {
             if (wasInterrupted) {
                 Thread.currentThread().interrupt();
@@ -561,8 +561,8 @@ final class SshHost extends PublishedHost<RemoteProgram> {
         }
     }
 
-    /// A failure is only a warning, because the run still deserves its verdict.
-    private void stopAndFetch(NodeId node) {
+    /// Stops a node, and downloads its logs and data. A failure is only logged, so that the run still gets its verdict.
+    private void stopAndDownloadFiles(NodeId node) {
         Site site = Objects.requireNonNull(sites.get(node));
         RemoteProgram program = started(node);
         if (!site.machine.host.isConnected()) {

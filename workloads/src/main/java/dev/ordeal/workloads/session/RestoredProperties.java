@@ -52,7 +52,7 @@ public final class RestoredProperties {
         stored = TestProperties.of(module.properties(), Path.of(module.directory()));
     }
 
-    /// Undoes [#adopt].
+    /// Clears the system properties of the test module that was [adopted][#adopt] last. Those that were set before it stay.
     public static synchronized void forget() {
         ADOPTED.forEach(System::clearProperty);
         ADOPTED.clear();

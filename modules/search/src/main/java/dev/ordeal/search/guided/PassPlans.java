@@ -177,7 +177,10 @@ record PassPlans(Space space, Swarm swarm, PassRounds rounds) {
                 .continued(0, strikes, lengthNanos);
     }
 
-    /// @param round the number of its round, which decides its keys
+    /// Converts a part of a round's load into a period of the try's load.
+    ///
+    /// @param originNanos the time in the try from which the times of that round count
+    /// @param round the number of that round in the try, which decides its keys
     private Period toPeriod(Load load, long originNanos, int round) {
         int firstKey = load.mix() == OperationMix.READS ? 0 : round * KEYS_OF_ROUND;
         int keys = (round + 1) * KEYS_OF_ROUND - firstKey;

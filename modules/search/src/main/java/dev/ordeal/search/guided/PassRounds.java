@@ -86,7 +86,7 @@ record PassRounds(
         };
     }
 
-    /// Whether this system has the activity, and the faults that are on can cause it.
+    /// Whether the search can make this system do such work, for example an election or a snapshot, with the faults that are on.
     boolean canCause(Activity activity) {
         return switch (activity) {
             case APPEND, SNAPSHOT -> true;
@@ -101,6 +101,8 @@ record PassRounds(
         return 5 * electionNanos / 2;
     }
 
+    /// Plans the load and the strikes of one experiment or survey. They make up one round, and a try runs several rounds in turn.
+    ///
     /// @param victim the node that the round hits if it can choose one
     Round plan(PassTask task, NodeId victim, Rng rng) {
         return switch (task) {

@@ -72,7 +72,7 @@ final class OwnKeyProbe {
                                 : polling.pause().thenCompose(later -> awaitAnswer(key, isOver)));
     }
 
-    /// Reads a key and stores its answer. Completes with whether there was one.
+    /// Reads a key and stores its answer. Completes with whether a node answered, even if the key has no value.
     private CompletableFuture<Boolean> read(String key) {
         return calls.sendUntilAnswered(() -> workload.read(key).orElseThrow(), answers.size())
                 .thenApply(call -> {
