@@ -9,6 +9,7 @@ import dev.ordeal.nemesis.system.DataFiles;
 import dev.ordeal.nemesis.system.DescribedInJava;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Failover;
+import dev.ordeal.nemesis.system.InstalledOnHosts;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -25,7 +26,13 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 
 /// A [TestServer] as a system. The test supplies its client.
-class ServerSystem implements TestedSystem, ContainerImage, Explorable, DataFiles, DescribedInJava {
+class ServerSystem
+        implements TestedSystem,
+                ContainerImage,
+                InstalledOnHosts,
+                Explorable,
+                DataFiles,
+                DescribedInJava {
     private static final int DEFAULT_NODES = 3;
 
     final TestServer server;
@@ -174,6 +181,11 @@ class ServerSystem implements TestedSystem, ContainerImage, Explorable, DataFile
     @Override
     public Optional<String> imageName() {
         return Optional.ofNullable(server.imageName);
+    }
+
+    @Override
+    public List<String> installCommand() {
+        return server.installCommand;
     }
 
     /// Commands may name the files of the project.

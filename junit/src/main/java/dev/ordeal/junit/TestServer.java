@@ -97,6 +97,7 @@ public final class TestServer {
     @Nullable Availability availability;
     @Nullable String imageName;
     @Nullable Path imageFolder;
+    List<String> installCommand = List.of();
     Failover failover = Failover.UNKNOWN;
     SortedMap<String, List<String>> settings = new TreeMap<>();
     SortedMap<String, Task> chores = new TreeMap<>();
@@ -137,6 +138,7 @@ public final class TestServer {
         copy.availability = availability;
         copy.imageName = imageName;
         copy.imageFolder = imageFolder;
+        copy.installCommand = installCommand;
         copy.failover = failover;
         copy.settings = new TreeMap<>(settings);
         copy.chores = new TreeMap<>(chores);
@@ -275,6 +277,13 @@ public final class TestServer {
     /// Says how nodes can be made to use a proxy for each link. Only partitions on the cluster `process` need that.
     public TestServer linkRouting(LinkRouting routing) {
         return copyWith(copy -> copy.linkRouting = routing);
+    }
+
+    /// Sets a command that runs once on each host of the cluster `ssh`, before any node. It runs in the host's copy of the project,
+    /// which has the files that the command names.
+    public TestServer install(String... command) {
+        List<String> words = List.of(command);
+        return copyWith(copy -> copy.installCommand = words);
     }
 
     /// Names the image in which the command runs on the clusters `docker` and `testcontainers`.

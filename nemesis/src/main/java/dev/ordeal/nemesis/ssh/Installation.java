@@ -149,7 +149,8 @@ final class Installation {
                 .orElse(host.directory());
     }
 
-    private void runInstallCommand(List<String> command) {
+    private void runInstallCommand(List<String> words) {
+        List<String> command = words.stream().map(this::resolveIfFile).toList();
         spec.secrets().addCommand(command);
         provideFor(command);
         Shell.Job job =
@@ -163,6 +164,15 @@ final class Installation {
                     "the install command on the host %s %s"
                             .formatted(host.name(), ExitWords.of(exit)));
         }
+    }
+
+    /// Replaces a word that names a file in the user's directory by its path, so that the file is uploaded.
+    private String resolveIfFile(String word) {
+        return userDirectory
+                .map(directory -> directory.resolve(word).normalize())
+                .filter(Files::isRegularFile)
+                .map(Path::toString)
+                .orElse(word);
     }
 
     private void provideFor(Launch launch) {

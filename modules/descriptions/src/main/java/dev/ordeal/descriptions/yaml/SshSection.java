@@ -1,6 +1,5 @@
 package dev.ordeal.descriptions.yaml;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -18,18 +17,8 @@ record SshSection(List<Path> uploads, List<String> install) {
                 ssh.optionalTexts("upload").orElse(List.of(".")).stream()
                         .map(typed -> here.resolve(typed).normalize())
                         .toList();
-        List<String> install =
-                Template.program(ssh.optionalTexts("install").orElse(List.of())).stream()
-                        .map(word -> resolveIfFile(word, here))
-                        .toList();
+        List<String> install = Template.program(ssh.optionalTexts("install").orElse(List.of()));
         ssh.nothingElse();
         return new SshSection(uploads, install);
-    }
-
-    /// A file that the command names by its path is uploaded too.
-    private static String resolveIfFile(String word, Path here) {
-        return Files.isRegularFile(here.resolve(word))
-                ? here.resolve(word).normalize().toString()
-                : word;
     }
 }
