@@ -36,7 +36,7 @@ public interface Host {
     void reach(Moment moment);
 
     /// Logs a line. A run looks at it as at the output of a real node, to see whether a snapshot was sent.
-    void log(String line);
+    default void log(String line) {}
 
     /// A task of a node.
     @FunctionalInterface
