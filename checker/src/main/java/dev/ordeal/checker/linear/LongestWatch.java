@@ -22,6 +22,30 @@ final class LongestWatch {
     /// @param matched the number of values of the longest watch that have been written in a row
     private record State(List<Object> last, int matched) {}
 
+    /// The model of one search. [Model#of] would report a malformed call as a mistake of the model, and not of the history.
+    private record Simplified(WatchedRegister whole, BiFunction<State, Call, Optional<State>> steps)
+            implements Model<State> {
+        @Override
+        public String name() {
+            return whole.name();
+        }
+
+        @Override
+        public State initial() {
+            return new State(List.of(), 0);
+        }
+
+        @Override
+        public Optional<State> step(State state, Call call) {
+            return steps.apply(state, call);
+        }
+
+        @Override
+        public boolean readOnly(Call call) {
+            return whole.readOnly(call);
+        }
+    }
+
     private final WatchedRegister model;
     private final List<?> longest;
 
@@ -46,22 +70,21 @@ final class LongestWatch {
             longest = seen.size() > longest.size() ? seen : longest;
         }
         LongestWatch watch = new LongestWatch(model, longest);
-        Decision assumed = search(part, watch::stepFromStart, budget);
+        Decision assumed = watch.search(part, watch::stepFromStart, budget);
         if (assumed instanceof Decision.Linearizable(int[] order)
                 && Verifier.refute(part, model, order, budget).isEmpty()) {
             return assumed;
         }
-        Decision relaxed = search(part, watch::stepFromAnywhere, budget);
+        Decision relaxed = watch.search(part, watch::stepFromAnywhere, budget);
         return relaxed instanceof Decision.NotLinearizable
                 ? relaxed
                 : new Decision.Unfit("the longest watch does not show the order of the writes");
     }
 
-    private static Decision search(
+    private Decision search(
             Part part, BiFunction<State, Call, Optional<State>> step, Budget budget) {
-        Model<State> simplified = Model.of("watch", new State(List.of(), 0), step);
         Budget own = budget.part(STEPS_PER_OPERATION * part.size());
-        return Linearizability.decide(part, simplified, Engines.SEARCH, own);
+        return Linearizability.decide(part, new Simplified(model, step), Engines.SEARCH, own);
     }
 
     /// Returns the values that a watch has shown; none for another call.
