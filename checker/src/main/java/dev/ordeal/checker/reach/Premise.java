@@ -30,7 +30,7 @@ public enum Premise {
 
     /// The system can transfer its leadership, or a requested fault can take the leader away.
     CAN_REPLACE_LEADER(
-            "that node must become the leader: add --faults partition or kill, or a transfer under members"),
+            "that node must become the leader: add --faults partition or kill, or a transfer under members (in Java, transferLeadership(…))"),
 
     /// A log showed the transfer of a snapshot to the node that caught up.
     SENDS_SNAPSHOT("no log shows that a snapshot was sent"),
