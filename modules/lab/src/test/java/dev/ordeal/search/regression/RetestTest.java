@@ -250,6 +250,21 @@ final class RetestTest {
     }
 
     @Test
+    void anEarlyEndComesAfterTheReplayOnlyIfThatIsValid() throws InterruptedException {
+        Regression needsKill =
+                new Regression(plan(), bug("commit"), N1_LEADS, List.of("kill"), null);
+
+        assertThat(
+                        retest().endingEarlyAfter(Duration.ZERO)
+                                .run(Regression.of(plan(), null))
+                                .sentence())
+                .isEqualTo("VALID: not found again in 1 try");
+        assertThat(retest().endingEarlyAfter(Duration.ZERO).run(needsKill))
+                .extracting(Retest.Result::answer, Retest.Result::tries)
+                .containsExactly(Retest.Answer.COULD_NOT_TELL, 8);
+    }
+
+    @Test
     void theDefaultBudgetLeavesASlowSystemEnoughTriesForAVerdict() throws InterruptedException {
         assertThat(
                         new Retest(directory, new Cancellation(), Duration.ZERO)
