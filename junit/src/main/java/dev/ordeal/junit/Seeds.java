@@ -93,7 +93,9 @@ record Seeds(Class<?> owner, String method, String test, Path build) {
     /// The build's output folder, which is not committed.
     static Path usualFolder() {
         boolean gradle =
-                Files.exists(Path.of("build.gradle")) || Files.exists(Path.of("build.gradle.kts"));
+                TestJvm.isOfGradle()
+                        || Files.exists(Path.of("build.gradle"))
+                        || Files.exists(Path.of("build.gradle.kts"));
         return Path.of(gradle ? "build" : "target", "ordeal");
     }
 
