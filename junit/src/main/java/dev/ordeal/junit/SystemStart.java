@@ -101,6 +101,9 @@ final class SystemStart {
             throw new IllegalArgumentException(
                     "shrinking needs new nodes for each run, but this system can run only once: let Ordeal start its nodes, or leave out shrink(…)");
         }
+        if (test.shrinking != null && test.shrinking.isPositive()) {
+            requireVirtualLibrary("shrink(…)");
+        }
         TestedSystem tested = test.createSystem();
         Scenario plan = test.options.drawPlan(name, tested, test.parts.workload(), seed, folder);
         SystemOutcome outcome =
@@ -153,6 +156,7 @@ final class SystemStart {
         if (owner.isPresent() && owner.get().run() != testName.run()) {
             return Optional.empty();
         }
+        requireVirtualLibrary("the retest of " + file.getFileName());
         Regression finding = read(file);
         Scenario plan = finding.plan();
         SystemOutcome outcome =
@@ -211,12 +215,19 @@ final class SystemStart {
         return isSameClass ? stored : name;
     }
 
+    /// Checks that the tests have the library of the simulation. The results of tries use its types, also on real nodes.
+    ///
+    /// @param work what needs it, for the message
+    private static void requireVirtualLibrary(String work) {
+        if (!OptionalLibraries.VIRTUAL_TIME.found()) {
+            throw new ClusterException(
+                    work + " needs dev.ordeal:ordeal-virtual among the dependencies of the tests");
+        }
+    }
+
     private void requireCluster(ClusterKind kind, String systemName) {
         if (kind.isVirtual()) {
-            if (!OptionalLibraries.VIRTUAL_TIME.found()) {
-                throw new ClusterException(
-                        "a simulation needs dev.ordeal:ordeal-virtual among the dependencies of the tests");
-            }
+            requireVirtualLibrary("a simulation");
             if (SystemName.parse(systemName).isPresent()) {
                 invocation.requireCallableInSimulation();
             }
