@@ -20,6 +20,7 @@ import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.nodes.Invariants;
 import dev.ordeal.checker.nodes.NodeChecks;
 import dev.ordeal.checker.nodes.NodeFailures;
+import dev.ordeal.checker.nodes.RemovedNodes;
 import dev.ordeal.checker.nodes.RepeatedAnswers;
 import dev.ordeal.checker.nodes.TestCommands;
 import dev.ordeal.checker.progress.OperationProgress;
@@ -75,6 +76,7 @@ final class ComparedTest {
                             "read",
                             "watch",
                             "watch"),
+                    row("RemovedNodes", RemovedNodes.NAME, "read"),
                     row("SequentialCheck", "sequential register", "read"),
                     row("SessionGuarantees", "monotonic-reads", "read"),
                     row("StaleReadsCheck", "stale-reads register", "read"),
