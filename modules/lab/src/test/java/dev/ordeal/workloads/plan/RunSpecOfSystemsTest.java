@@ -67,7 +67,7 @@ final class RunSpecOfSystemsTest {
     @Test
     void systemWithoutNodeStreamsHasNoChecksOfThem() {
         assertThat(of(new Register(), "etcd", ClusterKind.PROCESS).checks())
-                .containsExactly("linearizable register", "progress", "nodes");
+                .containsExactly("linearizable register", "progress", "removed nodes", "nodes");
         assertThat(of(new Register(), RunSpec.DEFAULT_SYSTEM, ClusterKind.PROCESS).checks())
                 .contains("commit", "election");
     }
