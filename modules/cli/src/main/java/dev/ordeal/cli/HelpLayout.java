@@ -45,7 +45,7 @@ enum HelpLayout {
             List.of(
                     new Group(
                             "System",
-                            "--system --cluster --hosts --nodes --version --mode --start-timeout --plugins"),
+                            "--system --cluster --hosts --nodes --version --mode --start-timeout --plugins -D"),
                     new Group(
                             "Search and seeds",
                             "--budget --tries --seed --seeds --keep-going --resume --known --around --shrink --shard --master"),
