@@ -261,8 +261,12 @@ final class ServiceReader {
         }
         Chore.Work work =
                 chores.isMap(key)
-                        ? ChoreRequest.read(
-                                chores.section(key).orElseThrow(), this, portNames, commands)
+                        ? PortRequest.read(
+                                        chores.section(key).orElseThrow(),
+                                        this,
+                                        commands,
+                                        /* forLeader= */ false)
+                                ::sendTo
                         : question(chores, key).orElseThrow()::run;
         return new Chore(parts[0], parts.length == 2 ? parts[1] : name, work);
     }
