@@ -14,16 +14,13 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
-import org.junit.jupiter.api.extension.ParameterContext;
-import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.opentest4j.TestAbortedException;
 
 /// The invocation with which a build tells the command line about a test: what it runs, and its class path, directory and properties.
 /// The method is called, but `run()` and `explore(…)` return at once. JUnit reports the test as skipped.
-final class TestListing
-        implements TestTemplateInvocationContext, ParameterResolver, InvocationInterceptor {
+final class TestListing implements TestTemplateInvocationContext, InvocationInterceptor {
     /// In place of the number of a run: the method is called to its end.
     static final int ALL_RUNS = Integer.MAX_VALUE;
 
@@ -44,17 +41,7 @@ final class TestListing
 
     @Override
     public List<Extension> getAdditionalExtensions() {
-        return List.of(this);
-    }
-
-    @Override
-    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == Ordeal.class;
-    }
-
-    @Override
-    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return ordeal;
+        return List.of(this, new OrdealParameter(ordeal));
     }
 
     @Override

@@ -10,15 +10,12 @@ import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.LifecycleMethodExecutionExceptionHandler;
-import org.junit.jupiter.api.extension.ParameterContext;
-import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 
 /// The only invocation of a test in virtual time. It judges nothing: the JVM of the build does that.
 final class VirtualInvocation
         implements TestTemplateInvocationContext,
-                ParameterResolver,
                 AfterTestExecutionCallback,
                 LifecycleMethodExecutionExceptionHandler,
                 InvocationInterceptor {
@@ -67,17 +64,7 @@ final class VirtualInvocation
 
     @Override
     public List<Extension> getAdditionalExtensions() {
-        return List.of(this);
-    }
-
-    @Override
-    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-        return parameter.getParameter().getType() == Ordeal.class;
-    }
-
-    @Override
-    public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
-        return ordeal;
+        return List.of(this, new OrdealParameter(ordeal));
     }
 
     @Override
