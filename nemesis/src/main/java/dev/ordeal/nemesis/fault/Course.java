@@ -2,11 +2,17 @@ package dev.ordeal.nemesis.fault;
 
 import dev.ordeal.nemesis.NodeId;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 /// The injections of one strike, in the order in which they begin. Most faults are one that lasts as long as the strike.
 public record Course(List<Step> steps) {
+    private static final int DRAWS_PER_NODE = 20;
+
     /// An injection, and the part of the strike's duration in which it is in force, in percent.
     public record Step(int from, int to, Injection injection) {
         public Step {
@@ -32,6 +38,15 @@ public record Course(List<Step> steps) {
                         "steps are not in the order of their beginnings");
             }
         }
+    }
+
+    /// Lazily draws so many courses of a fault that, if it chooses among the nodes at random, each node is almost surely hit by one.
+    public static Stream<Course> drawMany(
+            Fault fault, List<NodeId> nodes, Optional<NodeId> leader, long seed) {
+        RandomGenerator random = new SplittableRandom(seed);
+        return Stream.generate(() -> fault.aim(nodes, leader, random))
+                .limit((long) DRAWS_PER_NODE * nodes.size())
+                .flatMap(Optional::stream);
     }
 
     public static Course of(Injection injection) {

@@ -28,7 +28,7 @@ public final class Compaction {
     }
 
     /// Tells the user which option, chore or setting would make the system compact its log within so many writes of a run.
-    public static String advise(TestedSystem system, int writes) {
+    public static String adviseForRun(TestedSystem system, int writes) {
         Explorable explorable = Explorable.of(system);
         String addSetting =
                 "if it has snapshots, add a setting or chore that compacts its log within %s writes"
@@ -47,8 +47,36 @@ public final class Compaction {
                                                 ::formatted))
                 .orElse(
                         explorable.transferLines().isEmpty()
-                                ? addSetting + ", and log.transfers"
+                                ? addSetting + ", and " + nameTransferLines(system)
                                 : addSetting);
+    }
+
+    /// Tells the user what would make the system transfer a snapshot in a search, which has already tried all settings and chores.
+    public static String adviseForSearch(TestedSystem system) {
+        Explorable explorable = Explorable.of(system);
+        boolean isInJava = system instanceof DescribedInJava;
+        String addSetting =
+                isInJava
+                        ? "give the TestServer a setting that compacts the log early, as in  setting(\"SNAPSHOT_ENTRIES\", 10000, 20),  or a chore(…) that takes a snapshot"
+                        : "add a setting that compacts the log early, as in  settings: {SNAPSHOT_ENTRIES: [10000, 20]},  or a chore that takes a snapshot";
+        String advice =
+                findName(List.copyOf(explorable.settings().keySet()))
+                        .map(
+                                "give the setting %s a smaller value, and add one for the entries that a log keeps after a snapshot"
+                                        ::formatted)
+                        .or(() ->
+                                findName(explorable.chores())
+                                        .map(
+                                                "let the chore %s drop the entries that a snapshot covers, or add a setting for that"
+                                                        ::formatted))
+                        .orElse(addSetting);
+        return "%s. If there were some, name their line %s %s"
+                .formatted(advice, isInJava ? "with" : "under", nameTransferLines(system));
+    }
+
+    /// Returns the key or method with which the user names the log line of a snapshot's transfer.
+    private static String nameTransferLines(TestedSystem system) {
+        return system instanceof DescribedInJava ? "snapshotLines(…)" : "log.transfers";
     }
 
     /// Prefers a name with `snap`, because a store may also compact its old revisions, which sends no snapshot.

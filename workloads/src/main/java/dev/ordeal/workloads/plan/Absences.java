@@ -8,7 +8,6 @@ import dev.ordeal.nemesis.fault.Injection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -16,9 +15,6 @@ import java.util.stream.Stream;
 ///
 /// @param requested the faults that the user has asked for
 public record Absences(List<NodeId> nodes, List<Fault> requested) {
-    /// A fault that chooses among the nodes at random chooses a given one within so many draws for each node.
-    private static final int DRAWS_PER_NODE = 20;
-
     /// How a node is taken away, the most useful way first. A cut keeps the node's memory, so a stale state can survive in it. A paused
     /// node finds the messages that it has missed in its sockets, and may not fall behind at all.
     public enum Way {
@@ -57,16 +53,13 @@ public record Absences(List<NodeId> nodes, List<Fault> requested) {
 
     /// Draws courses of a fault until one takes a minority away that passes the test; empty if none does.
     public Optional<Absence> aim(Fault fault, NodeId leader, Predicate<List<NodeId>> isWanted) {
-        SplittableRandom random = new SplittableRandom(0);
-        for (int draw = 0; !fault.isBackground() && draw < DRAWS_PER_NODE * nodes.size(); draw++) {
-            Optional<Absence> absence =
-                    fault.aim(nodes, Optional.of(leader), random)
-                            .flatMap(course -> classify(fault, course, Optional.of(leader)));
-            if (absence.filter(drawn -> isWanted.test(drawn.away)).isPresent()) {
-                return absence;
-            }
+        if (fault.isBackground()) {
+            return Optional.empty();
         }
-        return Optional.empty();
+        return Course.drawMany(fault, nodes, Optional.of(leader), 0)
+                .flatMap(course -> classify(fault, course, Optional.of(leader)).stream())
+                .filter(absence -> isWanted.test(absence.away))
+                .findFirst();
     }
 
     /// Aims the most useful requested fault at exactly this node; empty if none can hit it alone. The user's own faults are left out,
@@ -80,6 +73,11 @@ public record Absences(List<NodeId> nodes, List<Fault> requested) {
     /// Whether a requested fault can take the leader away alone, whichever node that is.
     boolean canTakeLeaderAway() {
         return nodes.stream().allMatch(leader -> aimAtOnly(leader, leader).isPresent());
+    }
+
+    /// Whether any requested fault can take a minority away.
+    boolean isAnyPossible() {
+        return listAimed(nodes.getFirst(), away -> true).findAny().isPresent();
     }
 
     /// Lists the requested faults that can take a minority away, the most useful first. Among equal ways, one that spares the leader

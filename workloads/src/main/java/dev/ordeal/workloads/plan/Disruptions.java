@@ -11,15 +11,11 @@ import dev.ordeal.nemesis.fault.StepEffect;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /// Tells which faults can cause a [Disruption] on these nodes, and aims them. It asks each fault for its injections, so it works for
 /// the faults of users too.
 public record Disruptions(List<NodeId> nodes) {
-    /// A fault that chooses among the nodes at random chooses a given one within so many draws for each node.
-    private static final int DRAWS_PER_NODE = 20;
-
     enum Role {
         LEADER,
         FOLLOWER
@@ -63,16 +59,12 @@ public record Disruptions(List<NodeId> nodes) {
 
     /// Draws courses of a fault until one disrupts this node; empty if none does.
     public Optional<Course> aimAt(NodeId victim, Fault fault, Optional<NodeId> leader, long seed) {
-        SplittableRandom random = new SplittableRandom(seed);
-        for (int draw = 0; draw < DRAWS_PER_NODE * nodes.size(); draw++) {
-            Optional<Course> course = fault.aim(nodes, leader, random);
-            if (course.flatMap(drawn -> classify(fault, drawn, leader))
-                    .filter(disruption -> disruption.victims().contains(victim.name()))
-                    .isPresent()) {
-                return course;
-            }
-        }
-        return Optional.empty();
+        return Course.drawMany(fault, nodes, leader, seed)
+                .filter(course ->
+                        classify(fault, course, leader)
+                                .filter(disruption -> disruption.victims().contains(victim.name()))
+                                .isPresent())
+                .findFirst();
     }
 
     /// Whether a fault can cut off or pause a minority.

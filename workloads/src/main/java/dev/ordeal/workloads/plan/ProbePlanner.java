@@ -134,9 +134,11 @@ public final class ProbePlanner {
     /// Lists the ways in which the run can take a node away that must then catch up, the most useful first; empty if it has no such
     /// mistake to test.
     List<Absence> listAbsences() {
-        return hasReplicas && mistakes.contains(Mistake.WRONG_AFTER_CATCH_UP)
-                ? absences.listPossible()
-                : List.of();
+        return testsCatchUp() ? absences.listPossible() : List.of();
+    }
+
+    private boolean testsCatchUp() {
+        return hasReplicas && mistakes.contains(Mistake.WRONG_AFTER_CATCH_UP);
     }
 
     /// Returns the pattern of the log lines that show the transfer of a snapshot.
@@ -193,7 +195,7 @@ public final class ProbePlanner {
                 probesItsStrikes && scenario.strikes().stream().anyMatch(probes::catchesUpAfter),
                 Premise.PROBES_CATCH_UP,
                 premises);
-        boolean takesNodeAway = !listAbsences().isEmpty();
+        boolean takesNodeAway = testsCatchUp() && absences.isAnyPossible();
         addIf(takesNodeAway, Premise.TAKES_NODE_AWAY, premises);
         addIf(takesNodeAway && canReplaceLeader(), Premise.CAN_REPLACE_LEADER, premises);
         addIf(
@@ -211,7 +213,7 @@ public final class ProbePlanner {
                 /* needsFinishedProbes= */ true,
                 KnownSystems.named(spec.system())
                         .filter(system -> takesNodeAway)
-                        .map(system -> Compaction.advise(system, ProbePlan.CATCH_UP_WRITES))
+                        .map(system -> Compaction.adviseForRun(system, ProbePlan.CATCH_UP_WRITES))
                         .orElse(""));
     }
 

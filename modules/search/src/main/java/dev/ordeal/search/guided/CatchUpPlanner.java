@@ -6,7 +6,6 @@ import dev.ordeal.nemesis.fault.KillForGood;
 import dev.ordeal.nemesis.fault.Takeover;
 import dev.ordeal.nemesis.fault.Target;
 import dev.ordeal.nemesis.system.Compaction;
-import dev.ordeal.nemesis.system.DescribedInJava;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -238,32 +237,6 @@ final class CatchUpPlanner {
 
     /// Says what would make the system transfer a snapshot, and how to name the line of its log that shows one.
     String advise() {
-        return "%s. If there were some, name their line %s"
-                .formatted(
-                        adviseCompaction(),
-                        system instanceof DescribedInJava
-                                ? "with snapshotLines(…)"
-                                : "under log.transfers");
-    }
-
-    private String adviseCompaction() {
-        Explorable explorable = Explorable.of(system);
-        Optional<String> setting =
-                explorable.settings().keySet().stream()
-                        .filter(Compaction.NAMES.asPredicate())
-                        .findFirst();
-        Optional<String> chore =
-                explorable.chores().stream().filter(Compaction.NAMES.asPredicate()).findFirst();
-        return setting.map(name ->
-                        "give the setting %s a smaller value, and add one for the entries that a log keeps after a snapshot"
-                                .formatted(name))
-                .or(() ->
-                        chore.map(name ->
-                                "let the chore %s drop the entries that a snapshot covers, or add a setting for that"
-                                        .formatted(name)))
-                .orElse(
-                        system instanceof DescribedInJava
-                                ? "give the TestServer a setting that compacts the log early, as in  setting(\"SNAPSHOT_ENTRIES\", 10000, 20),  or a chore(…) that takes a snapshot"
-                                : "add a setting that compacts the log early, as in  settings: {SNAPSHOT_ENTRIES: [10000, 20]},  or a chore that takes a snapshot");
+        return Compaction.adviseForSearch(system);
     }
 }
