@@ -84,8 +84,7 @@ final class CatchUpChanges {
         BooleanSupplier isServed =
                 () ->
                         answered.isDone()
-                                || (!calls.knowsOperations()
-                                        && majority.hasAnsweredHalf()
+                                || (majority.mayHaveRejectedRest()
                                         && mayBeRejected.test(load.nanos()));
         return calls.polling
                 .until(

@@ -66,6 +66,7 @@ final class CatchUpProbe {
 
     CatchUpProbe(
             Scenario scenario,
+            ProbePlanner planner,
             Cluster cluster,
             Recorder recorder,
             ProbeCalls calls,
@@ -73,7 +74,7 @@ final class CatchUpProbe {
             LoadTime load,
             Isolations isolations) {
         this.spec = scenario.spec();
-        this.planner = new ProbePlanner(scenario);
+        this.planner = planner;
         this.cluster = cluster;
         this.recorder = recorder;
         this.calls = calls;

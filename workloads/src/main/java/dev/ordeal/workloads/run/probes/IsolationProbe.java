@@ -75,10 +75,9 @@ final class IsolationProbe {
         othersWrote = majority.begin();
     }
 
-    /// Whether the probe may stop waiting for the changes that the majority has not answered yet. The system may reject a user's operation
-    /// because of its arguments, and that looks the same as a node that does not serve.
+    /// Whether the probe may stop waiting for the changes that the majority has not answered yet.
     boolean mayStopWaitingForMajority() {
-        return !calls.knowsOperations() && majority.hasAnsweredHalf();
+        return majority.mayHaveRejectedRest();
     }
 
     /// Sends the late round to a node that is cut off. Completes when each request of both rounds has ended, with whether all were sent.

@@ -83,9 +83,10 @@ final class MajorityChanges {
                 changes.stream().map(change -> change.answered).toArray(CompletableFuture[]::new));
     }
 
-    /// Whether the nodes have answered at least half of the changes.
-    boolean hasAnsweredHalf() {
-        return 2 * listPending().size() <= changes.size();
+    /// Whether the changes that have no answer yet may have been rejected: they are a user's own operations, and at most half of all. The
+    /// system may reject such an operation because of its arguments, and that looks the same as a node that does not serve.
+    boolean mayHaveRejectedRest() {
+        return !calls.knowsOperations() && 2 * listPending().size() <= changes.size();
     }
 
     private List<Change> listPending() {

@@ -70,7 +70,8 @@ final class StrikeProbes implements StrikeProber {
         this.turns = new ProbeTurns(calls, recorder, recovery, load, spec.cluster().isRealTime());
         this.isolations = new Isolations(spec, planner, cluster, recorder, calls, recovery, load);
         this.catchUp =
-                new CatchUpProbe(scenario, cluster, recorder, calls, recovery, load, isolations);
+                new CatchUpProbe(
+                        scenario, planner, cluster, recorder, calls, recovery, load, isolations);
         planned.stream().filter(this::isHeld).forEach(strike -> pending.add(strike.id()));
     }
 
