@@ -3,8 +3,8 @@ package dev.ordeal.nemesis.fault;
 import dev.ordeal.nemesis.NodeId;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
-import java.util.random.RandomGenerator;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// One planned fault: what, when (nanoseconds since the load began), for how long, and the seed that chooses its nodes.
@@ -109,21 +109,22 @@ public record Strike(
                 id, atNanos, durationNanos, fault, seed, course, moment, trigger, primary);
     }
 
-    /// Its course for the node that has reached its trigger: around that node, if the fault can be.
-    public Optional<Course> aimedAt(NodeId reached, List<NodeId> nodes) {
+    /// Returns its course if it has one. Otherwise it draws one that hits this node, or any course if the fault cannot hit that node.
+    public Optional<Course> drawCourseAt(NodeId node, List<NodeId> nodes) {
         if (course != null) {
             return Optional.of(course);
         }
-        RandomGenerator random = new SplittableRandom(choice);
-        Optional<Course> drawn = Optional.empty();
-        for (int attempt = 0; attempt < 20 * nodes.size(); attempt++) {
-            drawn = fault.aim(nodes, Optional.of(reached), random);
-            if (drawn.isPresent()
-                    && drawn.get().steps().stream()
-                            .allMatch(step -> step.injection().centresOn(reached))) {
-                break;
-            }
-        }
-        return drawn;
+        Supplier<Stream<Course>> draws =
+                () -> Course.drawMany(fault, nodes, Optional.of(node), choice);
+        return draws.get()
+                .filter(drawn ->
+                        drawn.steps().stream().allMatch(step -> step.injection().centresOn(node)))
+                .findFirst()
+                .or(() -> draws.get().reduce((earlier, last) -> last));
+    }
+
+    /// Returns this strike with the [course that hits a node][#drawCourseAt]; unchanged if its fault has no course among these nodes.
+    public Strike aimAt(NodeId node, List<NodeId> nodes) {
+        return drawCourseAt(node, nodes).map(drawn -> resolved(atNanos, drawn)).orElse(this);
     }
 }

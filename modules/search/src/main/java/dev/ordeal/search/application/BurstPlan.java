@@ -111,8 +111,7 @@ public final class BurstPlan {
     /// Takes a node away for long, and asks at growing intervals whether the others have taken over.
     public void addFailover(Fault fault, NodeId node) {
         Strike strike = strike(nowNanos, scale.maxNanos(), fault);
-        strikes.add(
-                strike.resolved(nowNanos, strike.aimedAt(node, services.nodes()).orElseThrow()));
+        strikes.add(strike.aimAt(node, services.nodes()));
         for (long after = 20 * MILLI; after < strike.durationNanos(); after *= 2) {
             burst(nowNanos + after, 2, MILLI, operation -> !operation.reads(), "");
         }

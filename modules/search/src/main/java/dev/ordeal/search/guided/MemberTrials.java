@@ -111,9 +111,6 @@ record MemberTrials(Space space, int nodeCount, long electionNanos, long maxNano
     }
 
     private Strike strikeAt(NodeId node, Fault fault, long atNanos, long durationNanos) {
-        Strike strike = new Strike(0, atNanos, durationNanos, fault, rng.seed());
-        return strike.aimedAt(node, listNodes())
-                .map(course -> strike.resolved(atNanos, course))
-                .orElse(strike);
+        return new Strike(0, atNanos, durationNanos, fault, rng.seed()).aimAt(node, listNodes());
     }
 }

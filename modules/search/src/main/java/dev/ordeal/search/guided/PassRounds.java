@@ -273,8 +273,6 @@ record PassRounds(
     }
 
     private Strike aimAt(NodeId node, Strike strike) {
-        return strike.aimedAt(node, nodes)
-                .map(course -> strike.resolved(strike.atNanos(), course))
-                .orElse(strike);
+        return strike.aimAt(node, nodes);
     }
 }

@@ -43,11 +43,7 @@ record SurveyPlans(Space space, Swarm swarm) {
         List<Strike> strikes = new ArrayList<>();
         for (int i = 0; i < (fault.aimsAtTheLeader() ? 1 : Math.min(3, nodes)); i++) {
             Strike strike = new Strike(0, HEALTHY_NANOS, MAX_FAULT_NANOS, fault, rng.seed());
-            strikes.add(
-                    fault.aimsAtTheLeader()
-                            ? strike
-                            : strike.resolved(
-                                    HEALTHY_NANOS, strike.aimedAt(ids.get(i), ids).orElseThrow()));
+            strikes.add(fault.aimsAtTheLeader() ? strike : strike.aimAt(ids.get(i), ids));
         }
         Candidate calm =
                 planLoad(nodes, HEALTHY_NANOS + strikes.size() * (MAX_FAULT_NANOS + HEALTHY_NANOS));

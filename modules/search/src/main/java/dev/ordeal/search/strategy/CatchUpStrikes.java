@@ -196,10 +196,8 @@ public record CatchUpStrikes(
 
     private Strike strikeAt(NodeId node, long afterNanos, long durationNanos, Fault fault) {
         long at = window.fromNanos() + afterNanos;
-        Strike strike = new Strike(0, at, durationNanos, fault, window.rng().seed());
-        return strike.aimedAt(node, window.spec().services().nodes())
-                .map(course -> strike.resolved(at, course))
-                .orElse(strike);
+        return new Strike(0, at, durationNanos, fault, window.rng().seed())
+                .aimAt(node, window.spec().services().nodes());
     }
 
     /// Chores shortly before the laggard returns, because one of them may compact the log.

@@ -98,8 +98,8 @@ public record MemberChanges() implements FaultStrategy {
         long from = Math.max(window.fromNanos(), change.atNanos() - lead);
         long to = change.atNanos() + rng.between(1, 1 + change.durationNanos() * 2 / 3);
         Strike strike = window.strike(from, to - from, rng.oneOf(faults));
-        return strike.aimedAt(node, window.spec().services().nodes())
-                .map(course -> strike.resolved(from, course));
+        return Optional.of(strike.aimAt(node, window.spec().services().nodes()))
+                .filter(aimed -> aimed.course() != null);
     }
 
     private static Optional<Strike> drawAtLeader(long atNanos, Window window) {

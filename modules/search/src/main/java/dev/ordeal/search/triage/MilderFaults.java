@@ -135,8 +135,6 @@ record MilderFaults(Scenario plan, List<Fault> tolerated) {
         Course course = strike.course();
         return course == null
                 ? open
-                : open.aimedAt(course.touched().first(), plan.spec().services().nodes())
-                        .map(aimed -> open.resolved(open.atNanos(), aimed))
-                        .orElse(open);
+                : open.aimAt(course.touched().first(), plan.spec().services().nodes());
     }
 }

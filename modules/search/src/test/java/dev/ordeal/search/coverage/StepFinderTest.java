@@ -54,7 +54,7 @@ final class StepFinderTest {
     private List<String> findAfterKillOfN3(Activity activity, String... events) {
         NodeId node = new NodeId("n3");
         Strike kill = new Strike(1, 0, MILLI, Faults.named("kill one"), 1);
-        Strike cause = kill.resolved(0, kill.aimedAt(node, List.of(node)).orElseThrow());
+        Strike cause = kill.aimAt(node, List.of(node));
         return describe(finder.findAfter(cause, activity, parse(0, events)));
     }
 

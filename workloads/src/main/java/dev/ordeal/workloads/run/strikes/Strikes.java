@@ -390,7 +390,7 @@ public final class Strikes {
         Optional<Course> course =
                 load.isOver() || needsLeader(strike)
                         ? Optional.empty()
-                        : strike.aimedAt(node, cluster.targets());
+                        : strike.drawCourseAt(node, cluster.targets());
         return course.isPresent()
                 ? inject(strike, course.get(), null)
                 : aimAndInject(strike, Optional.empty());
