@@ -111,6 +111,10 @@ final class FirstPass {
             for (Activity activity : Activity.values()) {
                 if (plans.rounds().canCause(activity)) {
                     awaitSurvey(new PassTask.Survey(activity, FIRST_OPERATIONS));
+                } else {
+                    plans.rounds()
+                            .findObstacle(activity)
+                            .ifPresent(obstacle -> remarkLeftOut(activity, obstacle));
                 }
             }
         }
@@ -150,6 +154,12 @@ final class FirstPass {
             surveys.put(survey.activity(), survey);
             list.awaitSurvey(Kind.FAULT);
         }
+    }
+
+    private void remarkLeftOut(Activity activity, String reason) {
+        list.remark(
+                Account.Topic.LEFT_OUT,
+                "faults during %s, because %s".formatted(activity.words(), reason));
     }
 
     /// Whether `--time` leaves room for a task. If not, the summary will say so.
@@ -336,6 +346,9 @@ final class FirstPass {
         }
         if (!surveys.containsKey(activity)) {
             addExperiments(steps, survey.operations());
+            if (steps.isEmpty()) {
+                remarkLeftOut(activity, "no survey has shown its steps");
+            }
         }
         if (surveys.isEmpty()) {
             list.endSurvey(Kind.FAULT);

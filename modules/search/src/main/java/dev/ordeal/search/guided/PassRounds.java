@@ -96,6 +96,18 @@ record PassRounds(
         };
     }
 
+    /// Says why the search [cannot cause][#canCause] an activity; empty if a cluster of this size has no such activity.
+    Optional<String> findObstacle(Activity activity) {
+        if (nodes.size() < 3 && activity != Activity.RESTART) {
+            return Optional.empty();
+        }
+        boolean needsFailover = activity == Activity.ELECTION || activity == Activity.TRUNCATION;
+        return Optional.of(
+                needsFailover && !elects
+                        ? "no change of the leader was seen"
+                        : "no fault that causes one is on");
+    }
+
     /// How long a leader must be away until another has surely served.
     private long failoverNanos() {
         return 5 * electionNanos / 2;

@@ -22,6 +22,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -44,6 +45,9 @@ final class FirstPassTest {
 
         /// A round begins too late unless it has a longer pause than this before its first strike.
         long recoveryNanos;
+
+        /// The activities whose surveys show steps.
+        Set<Activity> withSteps = EnumSet.allOf(Activity.class);
 
         PlannedSearch(Space space) {
             plans = new GuidedPlans(space);
@@ -84,7 +88,7 @@ final class FirstPassTest {
             return new RoundResults(
                     inTime.stream().filter(purpose -> !purpose.contains(NEVER_COMES)).toList(),
                     late,
-                    Stream.of(Activity.values())
+                    withSteps.stream()
                             .filter(activity -> inTime.contains(activity.surveyPurpose()))
                             .flatMap(activity ->
                                     Stream.of("write wal", NEVER_COMES)
@@ -204,6 +208,18 @@ final class FirstPassTest {
 
         assertThat(search.listIds(State.PENDING)).isEmpty();
         assertThat(search.listIds(State.NOT_COMPARABLE)).allMatch(id -> id.contains(NEVER_COMES));
+    }
+
+    @Test
+    void theSummaryNamesAnActivityWhoseSurveyShowsNoSteps() {
+        PlannedSearch search = new PlannedSearch(newSpace());
+        search.withSteps.remove(Activity.TRUNCATION);
+
+        search.run(60);
+
+        assertThat(search.account().remarksOn(Account.Topic.LEFT_OUT))
+                .containsExactly(
+                        "faults during a truncation, because no survey has shown its steps");
     }
 
     @Test
