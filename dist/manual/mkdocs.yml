@@ -56,80 +56,77 @@ validation:
   anchors: warn
 
 nav:
-  - Start:
+  - Manual:
       - What Ordeal is: README.md
       - Getting started: docs/README.md
-      - docs/reference/install.md
-      - docs/reference/how-it-works.md
+      - Guides:
+          - docs/your-raft.md
+          - docs/your-system.md
+          - docs/your-tests.md
+          - docs/jepsen-in-java.md
+          - docs/your-application.md
+          - docs/faults.md
+          - docs/nightly.md
       - docs/reference/valid.md
-      - docs/reference/excuses.md
-      - examples/README.md
-  - Your Raft:
-      - docs/your-raft.md
-      - docs/your-system.md
-      - docs/jepsen-in-java.md
-      - docs/faults.md
-      - docs/reference/log-patterns.md
-      - docs/reference/your-faults.md
-  - Reading a report:
-      - docs/reference/reports.md
-      - docs/reference/violations.md
-      - docs/reference/undecided.md
-      - docs/reference/environment.md
-      - docs/reference/debugging.md
-      - docs/reference/requests.md
-  - Nightly runs:
-      - docs/nightly.md
-      - docs/reference/results.md
-      - docs/reference/regressions.md
-      - docs/reference/suites.md
-      - docs/reference/bug-ids.md
-      - docs/reference/several-machines.md
-  - Applications:
-      - docs/your-application.md
-      - docs/reference/operations.md
-      - docs/reference/http-apis.md
-      - docs/reference/serial.md
-      - docs/reference/checks-without-code.md
-      - docs/reference/outside.md
-      - docs/reference/tests-as-load.md
-      - docs/reference/compose.md
-  - JUnit:
-      - docs/your-tests.md
-      - docs/reference/java-tests.md
-      - docs/reference/junit.md
-      - docs/reference/checker.md
-      - docs/reference/adding-a-system.md
   - Reference:
       - All pages: docs/reference/README.md
-      - Look up:
-          - docs/reference/commands.md
-          - docs/reference/ordeal-yaml.md
-          - docs/reference/formats.md
-          - The results directory: results/README.md
+      - Basics:
+          - docs/reference/install.md
+          - docs/reference/how-it-works.md
+          - examples/README.md
           - docs/reference/glossary.md
+          - docs/reference/commands.md
           - docs/reference/compatibility.md
           - CHANGELOG.md
+      - Describing your system:
+          - docs/reference/ordeal-yaml.md
+          - docs/reference/nodes.md
+          - docs/reference/log-patterns.md
+          - docs/reference/your-checks.md
+          - docs/reference/your-faults.md
+          - docs/reference/java-tests.md
+          - docs/reference/adding-a-system.md
       - Running and searching:
           - docs/reference/running.md
           - docs/reference/explore.md
-          - docs/reference/nodes.md
-          - docs/reference/hosts.md
-          - docs/reference/attach.md
           - docs/reference/fault-details.md
           - docs/reference/upgrades.md
-          - docs/reference/your-checks.md
           - docs/reference/simulation.md
           - docs/reference/system-calls.md
+          - docs/reference/hosts.md
+          - docs/reference/attach.md
+      - CI and nights:
+          - docs/reference/regressions.md
+          - docs/reference/suites.md
+          - docs/reference/several-machines.md
+          - docs/reference/secrets.md
+      - Understanding results:
+          - docs/reference/verdicts.md
+          - docs/reference/reports.md
+          - docs/reference/debugging.md
+          - docs/reference/excuses.md
+          - docs/reference/environment.md
+          - docs/reference/formats.md
+          - The results directory: results/README.md
       - Recorded histories:
           - docs/reference/histories.md
-          - docs/reference/answers.md
+          - docs/reference/checker.md
       - Systems and bugs:
           - docs/reference/systems.md
           - docs/reference/service.md
           - docs/reference/what-has-run.md
           - docs/reference/our-findings.md
           - docs/reference/reproduced-bugs.md
+  - Applications:
+      - Overview: docs/applications/README.md
+      - docs/applications/compose.md
+      - docs/applications/operations.md
+      - docs/applications/http-apis.md
+      - docs/applications/tests-as-load.md
+      - docs/applications/outside.md
+      - docs/applications/serial.md
+      - docs/applications/checks-without-code.md
+      - docs/applications/requests.md
   - Contributing:
       - CONTRIBUTING.md
       - docs/inside/architecture.md

@@ -80,8 +80,7 @@ final class DocumentedApi {
                         files.filter(it -> !it.startsWith(home.resolve("docs/inside"))).toList()) {
                     if (file.toString().endsWith(".java")) {
                         code.append(Files.readString(file));
-                    } else if (file.toString().endsWith(".md")
-                            && !file.endsWith("compatibility.md")) {
+                    } else if (file.toString().endsWith(".md")) {
                         CODE.matcher(Files.readString(file))
                                 .results()
                                 .filter(found ->

@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Users look up the words of a message in `undecided.md`, so its table must quote the program.
+/// Users look up the words of a message in `verdicts.md`, so its tables of undecided verdicts and failed starts must quote the program.
 final class UndecidedPageTest {
     private static final Path HOME = Path.of(System.getProperty("ordeal.home"));
     private static final Pattern JOINED_LITERALS = Pattern.compile("\"\\s*\\+\\s*\"");
@@ -36,9 +36,9 @@ final class UndecidedPageTest {
 
     /// The texts of the first column, between its semicolons and ellipses.
     private static List<String> quotations() throws IOException {
-        return Files.readAllLines(HOME.resolve("docs/reference/undecided.md")).stream()
-                .filter(line -> line.startsWith("| "))
-                .skip(1)
+        return Files.readAllLines(HOME.resolve("docs/reference/verdicts.md")).stream()
+                .dropWhile(line -> !line.equals("## Undecided"))
+                .filter(line -> line.startsWith("| ") && !line.startsWith("| message |"))
                 .flatMap(row -> Stream.of(row.split("\\|", -1)[1].split("[;…]", -1)))
                 .map(String::strip)
                 .filter(text -> !text.isEmpty())

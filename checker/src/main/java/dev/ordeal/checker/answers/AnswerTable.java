@@ -17,7 +17,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The table of `docs/reference/answers.md` for one operation, under the rules of the user. An answer that neither has is
+/// The table of `docs/reference/histories.md` for one operation, under the rules of the user. An answer that neither has is
 /// [Status#UNCLEAR].
 public final class AnswerTable {
     /// What PostgreSQL answers to a change.

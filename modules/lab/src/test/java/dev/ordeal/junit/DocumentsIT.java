@@ -261,7 +261,6 @@ final class DocumentsIT {
     @Test
     void historiesAreJudgedAsThePageSays() throws Exception {
         carryOut("reference/histories.md");
-        carryOut("reference/answers.md");
     }
 
     @Execution(ExecutionMode.CONCURRENT)
@@ -434,13 +433,13 @@ final class DocumentsIT {
 
     @Test
     void nodesOfATestLoseWhatTheyDidNotSync() throws Exception {
-        Events events = inOwnJvm(() -> test("reference/junit.md", "MemoTest"));
-        hasFailedAsShown(events, "reference/junit.md", "MemoTest.java");
+        Events events = inOwnJvm(() -> test("reference/java-tests.md", "MemoTest"));
+        hasFailedAsShown(events, "reference/java-tests.md", "MemoTest.java");
     }
 
     @Test
     void anyHistoryIsJudged() throws Exception {
-        test("reference/junit.md", "AnyHistoryTest")
+        test("reference/java-tests.md", "AnyHistoryTest")
                 .assertStatistics(stats -> stats.succeeded(1).failed(0));
     }
 
@@ -500,7 +499,7 @@ final class DocumentsIT {
     @Tag("docker")
     @Tag("nightly")
     void oldReadsOfAReplicaInAContainerAreFound() throws Exception {
-        hasFailedAsShown(redisTest(text -> text), "reference/junit.md", "RedisTest.java");
+        hasFailedAsShown(redisTest(text -> text), "reference/java-tests.md", "RedisTest.java");
     }
 
     @Test
@@ -530,7 +529,7 @@ final class DocumentsIT {
                         .lines()
                         .reduce("", (earlier, later) -> later));
         try {
-            return test("reference/junit.md", "RedisTest", change);
+            return test("reference/java-tests.md", "RedisTest", change);
         } finally {
             System.clearProperty("redis.image");
         }

@@ -37,10 +37,17 @@ final class ReferenceExamplesIT {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"formats", "http-apis", "outside", "serial", "tests-as-load", "upgrades"})
+            strings = {
+                "reference/formats",
+                "reference/upgrades",
+                "applications/http-apis",
+                "applications/outside",
+                "applications/serial",
+                "applications/tests-as-load"
+            })
     void thePagePrintsWhatItShows(String page) throws Exception {
         shell.run("mkdir examples && cp -R '%s/tracker' examples".formatted(EXAMPLES));
-        List<Block> blocks = Block.of("reference/" + page + ".md");
+        List<Block> blocks = Block.of(page + ".md");
         assertThat(blocks).extracting(Block::language).containsSubsequence("sh", "text");
 
         shell.carryOut(blocks);

@@ -30,8 +30,8 @@ final class KeyIndexTest {
             "../your-system.md#the-description nodes.md#the-cluster-and-the-date nodes.md#your-variables explore.md#what-a-description-can-add ../faults.md#stop fault-details.md#damaged-files";
 
     private static final String REQUEST_SECTIONS =
-            "operations.md#http http-apis.md#common-settings http-apis.md#kept-values http-apis.md#redirects-pages-and-polling http-apis.md#graphql"
-                    + " http-apis.md#steps http-apis.md#sending-a-request-twice operations.md#for-the-built-in-workloads";
+            "../applications/operations.md#http ../applications/http-apis.md#common-settings ../applications/http-apis.md#kept-values ../applications/http-apis.md#redirects-pages-and-polling ../applications/http-apis.md#graphql"
+                    + " ../applications/http-apis.md#steps ../applications/http-apis.md#sending-a-request-twice ../applications/operations.md#for-the-built-in-workloads";
 
     /// The sections that explain a top-level key, and the keys inside it.
     private static final Map<String, String> SECTIONS =
@@ -41,15 +41,19 @@ final class KeyIndexTest {
                     entry("availability", "valid.md#availability-during-faults"),
                     entry(
                             "checks",
-                            "checks-without-code.md checks-without-code.md#where-the-rows-come-from checks-without-code.md#checks-that-cannot-fail checks-without-code.md#late-work"),
-                    entry("compose", "compose.md attach.md#a-compose-project-on-the-engine"),
+                            "../applications/checks-without-code.md ../applications/checks-without-code.md#where-the-rows-come-from ../applications/checks-without-code.md#checks-that-cannot-fail ../applications/checks-without-code.md#late-work"),
+                    entry(
+                            "compose",
+                            "../applications/compose.md attach.md#a-compose-project-on-the-engine"),
                     entry("chores", "explore.md#what-a-description-can-add your-faults.md#steps"),
                     entry("claims", "running.md#workloads"),
-                    entry("database", "checks-without-code.md#the-database"),
+                    entry("database", "../applications/checks-without-code.md#the-database"),
                     entry("docker", "nodes.md#services"),
                     entry("failover", "valid.md#systems-without-a-failover"),
                     entry("faults", "your-faults.md your-faults.md#steps"),
-                    entry("http", "http-apis.md#common-settings http-apis.md#https"),
+                    entry(
+                            "http",
+                            "../applications/http-apis.md#common-settings ../applications/http-apis.md#https"),
                     entry("invariants", "log-patterns.md"),
                     entry("bootstrap", "nodes.md#bootstrap-and-join"),
                     entry("join", "nodes.md#bootstrap-and-join"),
@@ -62,19 +66,25 @@ final class KeyIndexTest {
                     entry(
                             "members",
                             "nodes.md#leaders-and-members your-faults.md#replacing-and-wiping-a-node"),
-                    entry("operations", "operations.md operations.md#for-the-built-in-workloads"),
-                    entry("outside", "outside.md outside.md#routes"),
-                    entry("secrets", "requests.md#secrets"),
-                    entry("serial", "serial.md serial.md#exceptions serial.md#rows-as-the-read"),
+                    entry(
+                            "operations",
+                            "../applications/operations.md ../applications/operations.md#for-the-built-in-workloads"),
+                    entry(
+                            "outside",
+                            "../applications/outside.md ../applications/outside.md#routes"),
+                    entry("secrets", "secrets.md#what-is-masked"),
+                    entry(
+                            "serial",
+                            "../applications/serial.md ../applications/serial.md#exceptions ../applications/serial.md#rows-as-the-read"),
                     entry(
                             "services",
                             "nodes.md#services "
                                     + GENERAL_SECTIONS
                                     + " nodes.md#leaders-and-members your-faults.md your-faults.md#steps"),
-                    entry("settle", "checks-without-code.md#late-work"),
+                    entry("settle", "../applications/checks-without-code.md#late-work"),
                     entry(
                             "tests",
-                            "tests-as-load.md tests-as-load.md#in-the-image-of-a-service tests-as-load.md#a-project-for-antithesis"));
+                            "../applications/tests-as-load.md ../applications/tests-as-load.md#in-the-image-of-a-service ../applications/tests-as-load.md#a-project-for-antithesis"));
 
     private final JsonNode schema;
 

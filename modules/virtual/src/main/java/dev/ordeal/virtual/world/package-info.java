@@ -11,7 +11,7 @@
 ///   dropped instead. `localhost` is the node itself, with one exception for programs designed to share a machine: a port that only one
 ///   node has ever opened is reachable on every node's `localhost`.
 /// - *Requests.* A `Conversation` feeds a connection's bytes to the pure decoders in `protocol`, turns requests into events, and
-///   records which threads wrote and read them. `results.trace` builds traces (docs/reference/requests.md) from this.
+///   records which threads wrote and read them. `results.trace` builds traces (docs/applications/requests.md) from this.
 /// - *Disks.* Files are real files. `DiskFile` tracks the data that a power failure may roll back, and `Names` the directory entries.
 ///   `Strictness` implements the strict model (docs/reference/simulation.md). `CrashPoint` times a power failure to fall between two
 ///   fsyncs.
