@@ -78,6 +78,11 @@ public record FaultCounts(List<Kind> kinds) {
         return kinds.stream().mapToInt(Kind::planned).sum();
     }
 
+    /// Lists the distinct reasons for which strikes were skipped.
+    List<String> listSkipReasons() {
+        return kinds.stream().flatMap(it -> it.skipped().keySet().stream()).distinct().toList();
+    }
+
     public boolean isEffective(String kind) {
         return kinds.stream().anyMatch(it -> it.kind().equals(kind) && it.effective() > 0);
     }

@@ -35,8 +35,11 @@ final class LoadBounds {
             return Optional.empty();
         }
         String sentence =
-                "only %s of %s planned faults were tried: run longer"
-                        .formatted(faults.struck(), faults.planned());
+                "%s of %s planned strikes were skipped (%s)"
+                        .formatted(
+                                faults.planned() - faults.struck(),
+                                faults.planned(),
+                                String.join("; ", faults.listSkipReasons()));
         return Optional.of(new Bound(Bound.Kind.FEWER_STRIKES, sentence));
     }
 

@@ -64,6 +64,20 @@ final class FaultCountsTest {
     }
 
     @Test
+    void theBoundOfMostlySkippedStrikesSaysWhyTheyWereSkipped() {
+        FaultCounts counts =
+                counts(
+                        struck(1, "kill"),
+                        new FaultSkipped(3, fault(2, "kill"), "its event did not come"),
+                        new FaultSkipped(3, fault(3, "pause"), "the load was over"));
+        NemesisEvent.LoadEnded load = new NemesisEvent.LoadEnded(4, 4, 4, 10, 0, "on time");
+
+        assertThat(LoadBounds.findUntriedStrikes(load, counts).orElseThrow().sentence())
+                .isEqualTo(
+                        "2 of 3 planned strikes were skipped (its event did not come; the load was over)");
+    }
+
+    @Test
     void aStrikeOfSeveralInjectionsIsOneAndEffectiveWhenOneOfThemWas() {
         FaultCounts counts =
                 counts(
