@@ -16,7 +16,8 @@ public enum Mutant implements Flaw {
     NEVER_SYNCS(Mistake.UNSYNCED_WRITE, "power", Names.DURABLE),
     CATCH_UP_SKIPS_ENTRIES(Mistake.WRONG_AFTER_CATCH_UP, "kill", Names.LINEARIZABLE + " queue"),
     SNAPSHOT_KEEPS_DELETED_KEYS(Mistake.WRONG_SNAPSHOT, "partition", "kv"),
-    SNAPSHOT_ONLY_ADDS_KEYS(Mistake.WRONG_SNAPSHOT, "partition", Names.LINEARIZABLE + " queue"),
+    // A key of sus never changes once it exists, so for that workload this store is correct.
+    SNAPSHOT_ONLY_ADDS_KEYS(Mistake.WRONG_SNAPSHOT, "partition", Names.CHANGING + " queue"),
 
     WRITE_KEEPS_OLD_VALUE(Mistake.STALE_READ, "none", "register"),
     // These two need a key without a value, which a run with --fixed-keys may not have. No mistake
@@ -58,6 +59,7 @@ public enum Mutant implements Flaw {
     private static final class Names {
         static final String TRANSACTIONS = "list-append rw-register";
         static final String LINEARIZABLE = "register kv append sus counter bank " + TRANSACTIONS;
+        static final String CHANGING = "register kv append counter bank " + TRANSACTIONS;
         static final String DURABLE = LINEARIZABLE + " set queue ids watch";
     }
 
