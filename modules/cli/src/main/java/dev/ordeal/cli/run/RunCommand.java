@@ -164,7 +164,7 @@ public final class RunCommand extends OrdealCommand {
                 "gc-pause: one, leader",
                 "outside: lost, late, 429, 503 (for the stubs in ordeal.yaml)",
                 "rolling-laggard: leader, caught-up; only if named: takes-over",
-                "membership: remove-one, remove-leader, transfer, several, demote",
+                "membership: remove-one, remove-leader, transfer, several; only if named: demote",
                 "replacement (a member leaves, loses its data, and joins again)",
                 "wipe: one, leader; only if named: follower (a member loses its data)",
                 "election-storm",

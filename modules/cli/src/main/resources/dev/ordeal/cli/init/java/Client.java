@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
 /// "info" if that is unknown, for example after a timeout.
 /// Never retry an operation: Ordeal would see one operation where there were two. Print logs to standard error.
 ///
-/// Java programs can also use a library instead: see "In Java" in docs/your-system.md.
+/// A JUnit test can use your own client library instead: see docs/jepsen-in-java.md.
 public class Client {
     private static final HttpClient HTTP = HttpClient.newHttpClient();
 
