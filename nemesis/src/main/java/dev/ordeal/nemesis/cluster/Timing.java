@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// @param endsFaultsAtFailover whether the strikes come one after the other, each is lifted soon after the other nodes have answered,
 ///     and the load ends after the last
 /// @param compilesInForeground whether the threads of a JVM block during JIT compilation, which makes its startup cheaper to simulate
+/// @param endsAtRecovery whether the load ends soon after its last later round, once the cluster has answered some more changes. Its
+///     planned length is then only a limit
 public record Timing(
         long latencyNanos,
         long syncNanos,
@@ -38,7 +40,8 @@ public record Timing(
         @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
                 @Nullable IdleSlack idleSlack,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean endsFaultsAtFailover,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean compilesInForeground) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean compilesInForeground,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean endsAtRecovery) {
     public static final Timing CALM = new Timing(300_000, 1_000_000, false, List.of());
 
     private static final long MOST_NANOS = 10_000_000_000L;
@@ -130,6 +133,7 @@ public record Timing(
                 List.of(),
                 null,
                 false,
+                false,
                 false);
     }
 
@@ -191,6 +195,10 @@ public record Timing(
         return copy(next -> next.endsFaultsAtFailover = true);
     }
 
+    public Timing endingAtRecovery() {
+        return copy(next -> next.endsAtRecovery = true);
+    }
+
     public Timing compilingInForeground() {
         return copy(next -> next.compilesInForeground = true);
     }
@@ -221,6 +229,7 @@ public record Timing(
         @Nullable IdleSlack idleSlack = idleSlack();
         boolean endsFaultsAtFailover = endsFaultsAtFailover();
         boolean compilesInForeground = compilesInForeground();
+        boolean endsAtRecovery = endsAtRecovery();
 
         Timing build() {
             return new Timing(
@@ -235,7 +244,8 @@ public record Timing(
                     laterRounds,
                     idleSlack,
                     endsFaultsAtFailover,
-                    compilesInForeground);
+                    compilesInForeground,
+                    endsAtRecovery);
         }
     }
 }

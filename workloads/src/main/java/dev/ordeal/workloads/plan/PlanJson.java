@@ -487,6 +487,7 @@ public final class PlanJson {
             timing.putIfAbsent("idleSlack", timing.nullNode());
             timing.putIfAbsent("endsFaultsAtFailover", timing.booleanNode(false));
             timing.putIfAbsent("compilesInForeground", timing.booleanNode(false));
+            timing.putIfAbsent("endsAtRecovery", timing.booleanNode(false));
         }
         plan.putIfAbsent("requestedFaults", JSON.createArrayNode());
         plan.putIfAbsent("demands", JSON.createArrayNode());

@@ -351,6 +351,26 @@ final class TriggersIT {
     }
 
     @Test
+    void aLoadThatEndsAtRecoveryGoesOnOnlyUntilTheClusterHasServed() throws IOException {
+        Timing timing =
+                Timing.CALM.withLaterRounds(List.of(new Timing.Round(200 * MILLI, MILLI, MILLI)));
+        Outcome run =
+                run(
+                        plan(
+                                        "rename",
+                                        new Strike(
+                                                0, 0, 60_000 * MILLI, Faults.named("kill one"), 1))
+                                .until(600_000 * MILLI)
+                                .withTiming(timing.endingAtRecovery()));
+
+        assertThat(run.history().nemesis(NemesisEvent.LoadEnded.class))
+                .singleElement()
+                .satisfies(ended ->
+                        assertThat(ended.lastedNanos()).isBetween(200 * MILLI, 3_000 * MILLI));
+        assertThat(run.verdict()).isInstanceOf(Verdict.Valid.class);
+    }
+
+    @Test
     void theLoadEndsIfTheClusterDoesNotRecoverForTheNextRound() throws IOException {
         Scenario plan =
                 plan(

@@ -1,11 +1,13 @@
 package dev.ordeal.search.coverage;
 
+import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.KillForGood;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// The plan of a try.
@@ -28,6 +30,30 @@ public record Candidate(Scenario whole, long endNanos) {
                         tail.stream().sorted(Comparator.comparingLong(Strike::atNanos)))
                 .forEach(strike -> strikes.add(strike.numbered(strikes.size() + 1)));
         return new Candidate(whole.withStrikes(strikes), newEndNanos);
+    }
+
+    /// Ends the faults at a time of the load, which then goes on until the cluster has served again, for at most `maxRecoveryNanos`.
+    /// That time begins a round without strikes, so that it also disarms the strikes that still wait for an event.
+    public Candidate endingFaultsAt(long nanos, long maxRecoveryNanos) {
+        Timing timing = Objects.requireNonNull(whole.timing());
+        Timing.Round recovery = new Timing.Round(nanos, timing.latencyNanos(), timing.syncNanos());
+        List<Strike> earlier =
+                whole.strikes().stream().filter(strike -> strike.atNanos() < nanos).toList();
+        return new Candidate(
+                whole.withStrikes(earlier)
+                        .withTiming(timing.withLaterRounds(List.of(recovery)).endingAtRecovery()),
+                Math.min(longestNanos(), nanos + maxRecoveryNanos));
+    }
+
+    /// Removes the round that [#endingFaultsAt] has added, if it begins after the cut: it would lift the faults of a new tail.
+    public Candidate withoutRecoveryAfter(long cutNanos) {
+        Timing timing = whole.timing();
+        if (timing == null || !timing.endsAtRecovery()) {
+            return this;
+        }
+        List<Timing.Round> kept =
+                timing.laterRounds().stream().filter(it -> it.atNanos() <= cutNanos).toList();
+        return new Candidate(whole.withTiming(timing.withLaterRounds(kept)), endNanos);
     }
 
     public long longestNanos() {

@@ -42,6 +42,13 @@ final class Planner {
     /// So many tries are brief, because a shallow bug is then cheap to find and to shrink.
     private static final int BRIEF_TRIES = 16;
 
+    /// The faults of a brief try end after this many elections.
+    private static final int ELECTIONS_WITH_FAULTS = 4;
+
+    /// The faults of a brief try often keep the cluster from answering at all, and a try gets a verdict only if the clients see it serve
+    /// again. The load waits for that for at most this many elections.
+    private static final int MAX_ELECTIONS_OF_RECOVERY = 8;
+
     final EventCatalog events = new EventCatalog();
     final Corpus corpus = new Corpus();
     final ExperimentList experiments;
@@ -329,12 +336,11 @@ final class Planner {
         if (slack.isAllowed()
                 && (index - firstDrawnTry()) % TRIES_PER_EXACT_ONE == TRIES_PER_EXACT_ONE / 2) {
             // Exact timers cost many times as much, so this try is very brief.
-            return IdleSlack.addToSlowHealing(
-                    shorten(fresh(nodes, rng), Math.min(4 * electionNanos, MAX_EXACT_LOAD_NANOS)));
+            long unitNanos = Math.min(electionNanos, MAX_EXACT_LOAD_NANOS / ELECTIONS_WITH_FAULTS);
+            return IdleSlack.addToSlowHealing(shorten(fresh(nodes, rng), unitNanos));
         }
         if (index < BRIEF_TRIES) {
-            return slack.addDrawn(
-                    shorten(fresh(nodes, rng), 4 * electionNanos), electionNanos, rng);
+            return slack.addDrawn(shorten(fresh(nodes, rng), electionNanos), electionNanos, rng);
         }
         Optional<Candidate> mutated =
                 rng.percent(Weights.MUTATION_PERCENT)
@@ -354,10 +360,16 @@ final class Planner {
                 rng);
     }
 
-    private Candidate shorten(Candidate plan, long maxNanos) {
-        long briefNanos = Math.min(plan.endNanos(), maxNanos);
-        return new Candidate(
-                plan.whole(), space.either(Space.Part.TIME, plan.endNanos(), briefNanos));
+    /// Makes a drawn try brief, unless the user has set its length.
+    private Candidate shorten(Candidate plan, long electionNanos) {
+        if (space.fixed().contains(Space.Part.TIME)) {
+            return plan;
+        }
+        long faultsEndNanos = ELECTIONS_WITH_FAULTS * electionNanos;
+        // Only a simulation has rounds, and an upgrade keeps its load going by itself.
+        return space.base().cluster().isVirtual() && space.base().upgradeFrom() == null
+                ? plan.endingFaultsAt(faultsEndNanos, MAX_ELECTIONS_OF_RECOVERY * electionNanos)
+                : new Candidate(plan.whole(), Math.min(plan.endNanos(), faultsEndNanos));
     }
 
     private Candidate ofStrategies(ApplicationPlanner planner, int index, Rng rng) {
@@ -465,7 +477,9 @@ final class Planner {
                         .ifPresent(rule -> tail.addAll(rule.strikes(rng.logBetween(1, 6))));
             }
             tail.addAll(FaultStrategy.drawSome(window));
-            return entry.plan().continued(Math.min(cut, entry.plan().endNanos()), tail, end);
+            return entry.plan()
+                    .withoutRecoveryAfter(cut)
+                    .continued(Math.min(cut, entry.plan().endNanos()), tail, end);
         });
     }
 

@@ -3,6 +3,7 @@ package dev.ordeal.search.guided;
 import static dev.ordeal.search.strategy.Window.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
@@ -61,9 +62,14 @@ final class RoundPlannerTest {
         return plans;
     }
 
-    /// The rounds of the first pass have a purpose.
+    /// The rounds of the first pass have a purpose, and that of a brief try is only its recovery.
     private static boolean hasDrawnRounds(Scenario plan) {
-        return plan.laterRounds().stream().anyMatch(round -> round.purpose().isEmpty());
+        return !endsAtRecovery(plan)
+                && plan.laterRounds().stream().anyMatch(round -> round.purpose().isEmpty());
+    }
+
+    private static boolean endsAtRecovery(Scenario plan) {
+        return plan.timing() != null && plan.timing().endsAtRecovery();
     }
 
     private static long restarts(Scenario plan) {
@@ -80,6 +86,22 @@ final class RoundPlannerTest {
     }
 
     @Test
+    void aBriefTryEndsWithARecoveryWithoutStrikes() {
+        assertThat(tries(16, null))
+                .filteredOn(RoundPlannerTest::endsAtRecovery)
+                .hasSizeGreaterThan(2)
+                .allSatisfy(plan -> {
+                    assertThat(plan.laterRounds())
+                            .extracting(Timing.Round::atNanos)
+                            .containsExactly(4 * SECOND);
+                    assertThat(plan.strikes()).allMatch(strike -> strike.atNanos() < 4 * SECOND);
+                    assertThat(plan.plan().arrivals().getLast().atNanos())
+                            .isGreaterThan(7 * SECOND);
+                });
+        assertThat(tries(16, null, Space.Part.TIME)).noneMatch(RoundPlannerTest::endsAtRecovery);
+    }
+
+    @Test
     void mostTriesHaveRoundsAndABudgetOfRestartsOrNone() {
         List<Scenario> plans = tries(60, EXPENSIVE, Space.Part.NODES, Space.Part.KEYS);
         List<Scenario> withRounds =
@@ -91,7 +113,7 @@ final class RoundPlannerTest {
 
         assertThat(plans.subList(0, 3)).allMatch(plan -> !hasDrawnRounds(plan));
         assertThat(plans.get(4)).matches(RoundPlannerTest::hasDrawnRounds);
-        assertThat(plans.get(7).laterRounds()).isEmpty();
+        assertThat(plans.get(7)).matches(plan -> !hasDrawnRounds(plan));
         assertThat(withRounds)
                 .hasSizeBetween(25, 48)
                 .allMatch(plan -> restarts(plan) <= 30)

@@ -155,7 +155,13 @@ public final class RecoveryWait {
 
     /// Completes at the next answer, or when this time is over.
     public CompletableFuture<Void> awaitNextAnswer(LoadTime time) {
-        return answerAfter(answers.getAsLong(), time, Long.MAX_VALUE).thenAccept(answered -> {});
+        return awaitAnswers(1, time);
+    }
+
+    /// Completes after this many further answers, or when this time is over.
+    public CompletableFuture<Void> awaitAnswers(int count, LoadTime time) {
+        return answerAfter(answers.getAsLong() + count - 1, time, Long.MAX_VALUE)
+                .thenAccept(answered -> {});
     }
 
     private CompletableFuture<Void> awaitOverdue(

@@ -13,6 +13,7 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.clients.Clients;
 import dev.ordeal.workloads.run.control.CpuWait;
+import dev.ordeal.workloads.run.control.LoadTime;
 import dev.ordeal.workloads.run.control.RunStop;
 import dev.ordeal.workloads.run.recording.Recorder;
 import dev.ordeal.workloads.run.recovery.Readiness;
@@ -28,6 +29,9 @@ import java.util.function.Supplier;
 /// Starts the operations and the strikes of a plan at their planned times, for every kind of [Load]. It also records the beginning
 /// and the end of the load.
 public final class Timetable {
+    /// The answered changes that end a recovery. With this many, each node has almost certainly answered several reads and writes.
+    private static final int RECOVERY_ANSWERS_PER_NODE = 10;
+
     private final Scenario scenario;
     private final Cluster cluster;
     private final Scheduler scheduler;
@@ -129,7 +133,8 @@ public final class Timetable {
                 endsFaultsAtFailover()
                         ? rounds.runUntilFailovers(traffic.recoveryWait())
                                 .thenRun(() -> finish(LoadEnded.ON_TIME))
-                        : rounds.run(traffic.recoveryWait(), this::awaitRecovery);
+                        : rounds.run(traffic.recoveryWait(), this::awaitRecovery)
+                                .thenRun(this::finishIfEndsAtRecovery);
         faultsLifted = lifted.exceptionally(stop::cutShortBecauseOf);
         return CompletableFuture.allOf(ended, faultsLifted);
     }
@@ -139,6 +144,23 @@ public final class Timetable {
         return cluster.isExact()
                 && scenario.endsFaultsAtFailover()
                 && !scenario.strikes().isEmpty();
+    }
+
+    /// Ends the load after some more answers, if the plan [says so][Timing#endsAtRecovery]. Call it when the last round is over.
+    private void finishIfEndsAtRecovery() {
+        Timing timing = scenario.timing();
+        if (!cluster.isExact()
+                || timing == null
+                || !timing.endsAtRecovery()
+                || scenario.laterRounds().isEmpty()) {
+            return;
+        }
+        var unused =
+                traffic.recoveryWait()
+                        .awaitAnswers(
+                                RECOVERY_ANSWERS_PER_NODE * cluster.nodes().size(),
+                                new LoadTime(scheduler, stop.loadOver()))
+                        .thenRun(() -> finish(LoadEnded.ON_TIME));
     }
 
     /// Waits between two rounds of faults. If the cluster does not recover, the load ends, and the healing shows whether it ever would.
