@@ -14,6 +14,7 @@ import dev.ordeal.nemesis.system.ClockReading;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.DurableFiles;
 import dev.ordeal.nemesis.system.ElectionTimeouts;
+import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.LendsJava;
@@ -59,7 +60,7 @@ import org.jspecify.annotations.Nullable;
 /// @param bug the planted bug of every node; null: the correct service
 /// @param fsync whether nodes wait for their disks; without fsync they are faster, but a power failure loses acknowledged data
 /// @param seed of the nodes' random choices
-/// @param settings of the nodes, as far as [real nodes follow them][#followed(Settings)]
+/// @param nodeSettings of the nodes, as far as [real nodes follow them][#followed(Settings)]
 /// @param sessions how long and how many clients' sessions the nodes remember
 /// @param segmentBytes the size at which the log of a node continues in a new file
 /// @param jvm options for the JVMs of local processes
@@ -68,7 +69,7 @@ public record OrdealRaft(
         @Nullable String bug,
         boolean fsync,
         long seed,
-        Settings settings,
+        Settings nodeSettings,
         SessionLimits sessions,
         int segmentBytes,
         List<String> jvm,
@@ -77,6 +78,7 @@ public record OrdealRaft(
                 SelfContained,
                 ArchivedClasses,
                 Membership,
+                Explorable,
                 LinkEcho,
                 NodeEvidence,
                 WallClocks,
@@ -88,6 +90,9 @@ public record OrdealRaft(
                 RepeatedRequests {
     /// The name of the port for administrators.
     private static final String ADMIN = "admin";
+
+    /// The name of the option, and of the setting that a search varies unless that option is given.
+    private static final String SNAPSHOT_ENTRIES = "snapshot-entries";
 
     private static final String MAIN = "dev.ordeal.node.server.Main";
 
@@ -106,7 +111,7 @@ public record OrdealRaft(
             new ProcessLocal<>(SharedChannels::new);
 
     public OrdealRaft {
-        settings = followed(settings);
+        nodeSettings = followed(nodeSettings);
         jvm = List.copyOf(jvm);
     }
 
@@ -153,16 +158,17 @@ public record OrdealRaft(
     /// The same service with this bug in every node, and with the image that has planted bugs.
     public OrdealRaft withBug(@Nullable String id) {
         Path image = id == null ? imageFolder : image("modules/lab");
-        return new OrdealRaft(id, fsync, seed, settings, sessions, segmentBytes, jvm, image);
+        return new OrdealRaft(id, fsync, seed, nodeSettings, sessions, segmentBytes, jvm, image);
     }
 
     public OrdealRaft withFsync(boolean on) {
-        return new OrdealRaft(bug, on, seed, settings, sessions, segmentBytes, jvm, imageFolder);
+        return new OrdealRaft(
+                bug, on, seed, nodeSettings, sessions, segmentBytes, jvm, imageFolder);
     }
 
     public OrdealRaft withSeed(long newSeed) {
         return new OrdealRaft(
-                bug, fsync, newSeed, settings, sessions, segmentBytes, jvm, imageFolder);
+                bug, fsync, newSeed, nodeSettings, sessions, segmentBytes, jvm, imageFolder);
     }
 
     /// The settings that real nodes get: entries between snapshots, size and number of messages between nodes, and the election
@@ -182,7 +188,7 @@ public record OrdealRaft(
         return settings.leases() ? followed.withLeases(settings.clockDrift()) : followed;
     }
 
-    public OrdealRaft withSettings(Settings tuned) {
+    public OrdealRaft withNodeSettings(Settings tuned) {
         return new OrdealRaft(bug, fsync, seed, tuned, sessions, segmentBytes, jvm, imageFolder);
     }
 
@@ -191,16 +197,17 @@ public record OrdealRaft(
     /// @param limits how long and how many clients' sessions the nodes remember
     /// @param logFileBytes the size at which the log of a node continues in a new file
     public OrdealRaft withLimits(SessionLimits limits, int logFileBytes) {
-        return new OrdealRaft(bug, fsync, seed, settings, limits, logFileBytes, jvm, imageFolder);
+        return new OrdealRaft(
+                bug, fsync, seed, nodeSettings, limits, logFileBytes, jvm, imageFolder);
     }
 
     public OrdealRaft withJvm(List<String> options) {
         return new OrdealRaft(
-                bug, fsync, seed, settings, sessions, segmentBytes, options, imageFolder);
+                bug, fsync, seed, nodeSettings, sessions, segmentBytes, options, imageFolder);
     }
 
     public OrdealRaft withImageFolder(Path folder) {
-        return new OrdealRaft(bug, fsync, seed, settings, sessions, segmentBytes, jvm, folder);
+        return new OrdealRaft(bug, fsync, seed, nodeSettings, sessions, segmentBytes, jvm, folder);
     }
 
     /// For [java.util.ServiceLoader]: the same as [#correct()].
@@ -213,7 +220,7 @@ public record OrdealRaft(
                 other.bug,
                 other.fsync,
                 other.seed,
-                other.settings,
+                other.nodeSettings,
                 other.sessions,
                 other.segmentBytes,
                 other.jvm,
@@ -225,6 +232,25 @@ public record OrdealRaft(
         return "ordeal-raft";
     }
 
+    @Override
+    public SortedMap<String, List<String>> settings() {
+        String usual = Integer.toString(Settings.defaults().snapshotEntries());
+        return new TreeMap<>(Map.of(SNAPSHOT_ENTRIES, List.of(usual, "100", "20")));
+    }
+
+    @Override
+    public OrdealRaft withSettings(Map<String, String> values) {
+        String entries = values.get(SNAPSHOT_ENTRIES);
+        return entries == null
+                ? this
+                : withNodeSettings(nodeSettings.withSnapshotEntries(Integer.parseInt(entries)));
+    }
+
+    @Override
+    public List<String> transferLines() {
+        return List.of("installed a snapshot");
+    }
+
     /// They reach real nodes through [dev.ordeal.lab.raft.sim.SimulatedRaft#onRealNodes], as the settings of a plan do.
     @Override
     public List<SystemOption> options() {
@@ -234,7 +260,7 @@ public record OrdealRaft(
                         List.of("on", "off"),
                         "Whether the nodes of our own service sync writes to disk before they answer."),
                 SystemOption.number(
-                        "snapshot-entries",
+                        SNAPSHOT_ENTRIES,
                         Settings.defaults().snapshotEntries(),
                         "The number of log entries between two snapshots of a node of our own service."),
                 SystemOption.number(
@@ -372,15 +398,15 @@ public record OrdealRaft(
         arguments.addAll(
                 List.of(
                         "--election",
-                        millis(settings.electionTicksMin())
+                        millis(nodeSettings.electionTicksMin())
                                 + ".."
-                                + millis(settings.electionTicksMax()),
+                                + millis(nodeSettings.electionTicksMax()),
                         "--snapshot-entries",
-                        Integer.toString(settings.snapshotEntries()),
+                        Integer.toString(nodeSettings.snapshotEntries()),
                         "--message-bytes",
-                        Integer.toString(settings.messageBytes()),
+                        Integer.toString(nodeSettings.messageBytes()),
                         "--messages-in-flight",
-                        Integer.toString(settings.messagesInFlight())));
+                        Integer.toString(nodeSettings.messagesInFlight())));
         if (!sessions.equals(SessionLimits.DEFAULT)) {
             arguments.addAll(
                     List.of(
@@ -392,8 +418,8 @@ public record OrdealRaft(
         if (segmentBytes != Disk.SEGMENT_BYTES) {
             arguments.addAll(List.of("--segment-bytes", Integer.toString(segmentBytes)));
         }
-        if (settings.leases()) {
-            arguments.addAll(List.of("--lease-drift", Double.toString(settings.clockDrift())));
+        if (nodeSettings.leases()) {
+            arguments.addAll(List.of("--lease-drift", Double.toString(nodeSettings.clockDrift())));
         }
         // A container listens on all its addresses, in a network that has only the nodes of the
         // run.
@@ -407,7 +433,7 @@ public record OrdealRaft(
     }
 
     private String millis(int ticks) {
-        return TimeUnit.NANOSECONDS.toMillis(ticks * settings.tickNanos()) + "ms";
+        return TimeUnit.NANOSECONDS.toMillis(ticks * nodeSettings.tickNanos()) + "ms";
     }
 
     @Override

@@ -144,7 +144,7 @@ public final class SimulatedRaft implements SimulatedSystem {
                         .withBug(bug.orElse(null))
                         .withFsync(fsync)
                         .withSeed(seed)
-                        .withSettings(raft.settings())
+                        .withNodeSettings(raft.settings())
                         .withLimits(raft.sessions(), raft.segmentBytes()));
     }
 

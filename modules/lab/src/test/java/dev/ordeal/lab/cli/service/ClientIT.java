@@ -69,7 +69,8 @@ final class ClientIT {
     void threeNodesAndALeader() {
         // Elections of 2 to 4 s: on a busy machine, one command takes longer than a usual one.
         OrdealRaft patient =
-                OrdealRaft.correct().withSettings(Settings.defaults().withElectionTicks(200, 400));
+                OrdealRaft.correct()
+                        .withNodeSettings(Settings.defaults().withElectionTicks(200, 400));
         cluster = ProcessCluster.create(new ClusterSpec(3, folder, patient), loop);
         loop.runUntil(cluster.start());
         leader = loop.runUntil(leader());
