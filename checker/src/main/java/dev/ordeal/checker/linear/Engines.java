@@ -151,13 +151,7 @@ final class Engines {
 
     /// For deciding: where one search is lost, another may not be.
     static final List<Engine> ALL =
-            with(
-                    new Engine(
-                            SEARCH.name(),
-                            SEARCH.why(),
-                            Engines::any,
-                            0,
-                            (part, model, budget) -> Turns.decide(SEARCHES, part, model, budget)));
+            with(new Engine(SEARCH.name(), SEARCH.why(), Engines::any, 0, Engines::takeTurns));
 
     /// For explaining, which asks often and with small bounds.
     static final List<Engine> SINGLE = with(SEARCH);
@@ -181,6 +175,15 @@ final class Engines {
         List<Engine> engines = new ArrayList<>(SPECIAL);
         engines.add(last);
         return List.copyOf(engines);
+    }
+
+    /// Runs the general searches. For appends, a search of their own goes first.
+    private static Decision takeTurns(Part part, Model<?> model, Budget budget) {
+        List<Turns.Entry> entries = new ArrayList<>(SEARCHES);
+        ReadTrie.build(part, model, budget)
+                .<Turns.Starter>map(trie -> (same, its, own) -> new AppendSearch(part, trie, own))
+                .ifPresent(starter -> entries.addFirst(new Turns.Entry(starter, 0)));
+        return Turns.decide(entries, part, model, budget);
     }
 
     private static boolean any(Model<?> model) {

@@ -1,0 +1,82 @@
+package dev.ordeal.checker.linear;
+
+import dev.ordeal.checker.bounds.Budget;
+import dev.ordeal.checker.history.History;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// The returns of the required operations of a part, in their order. *Level* l is the time just before return number l. Operations are
+/// named by their places in the part.
+final class Deadlines {
+    private final Part part;
+    private final Budget budget;
+    private final int[] byReturn;
+    private final int[] levels;
+    private final int[] invokedCounts;
+
+    /// The results of [#listOpen] for the first levels.
+    private final List<int[]> open = new ArrayList<>();
+
+    Deadlines(Part part, Budget budget) {
+        this.part = part;
+        this.budget = budget;
+        budget.take(12L * part.size());
+        byReturn =
+                Part.sorted(
+                        IntStream.range(0, part.size()).filter(part::required), part::returnRank);
+        levels = new int[part.size()];
+        Arrays.fill(levels, History.NEVER);
+        invokedCounts = new int[byReturn.length];
+        int invoked = 0;
+        for (int level = 0; level < byReturn.length; level++) {
+            budget.step();
+            levels[byReturn[level]] = level;
+            while (invoked < part.size()
+                    && part.invokeRank(invoked) < part.returnRank(byReturn[level])) {
+                invoked++;
+            }
+            invokedCounts[level] = invoked;
+        }
+    }
+
+    /// The number of levels.
+    int count() {
+        return byReturn.length;
+    }
+
+    /// The operation that returns at a level.
+    int due(int level) {
+        return byReturn[level];
+    }
+
+    /// The level at which an operation returns; [History#NEVER] for an optional one.
+    int levelOf(int operation) {
+        return levels[operation];
+    }
+
+    /// The number of operations that are invoked before a level; all of them for a level beyond the last.
+    int countInvoked(int level) {
+        return level < invokedCounts.length ? invokedCounts[level] : part.size();
+    }
+
+    /// Lists the required operations that are open at a level, in the order of their returns.
+    int[] listOpen(int level) {
+        for (int next = open.size(); next <= level; next++) {
+            IntStream earlier =
+                    next == 0 ? IntStream.empty() : Arrays.stream(open.getLast()).skip(1);
+            IntStream invoked =
+                    IntStream.range(next == 0 ? 0 : invokedCounts[next - 1], invokedCounts[next])
+                            .filter(part::required);
+            open.add(Part.sorted(IntStream.concat(earlier, invoked), this::levelOf));
+            budget.take(20 + 4L * open.getLast().length);
+        }
+        return open.get(level);
+    }
+
+    /// Lists the operations that return up to and including a level, ascending.
+    int[] listUpTo(int level) {
+        return Arrays.stream(byReturn, 0, level + 1).sorted().toArray();
+    }
+}
