@@ -2,6 +2,7 @@ package dev.ordeal.checker.linear;
 
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.model.Model;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -136,6 +137,7 @@ final class AppendSearch implements Resumable {
     }
 
     private final Part part;
+    private final Model<?> model;
     private final Budget budget;
     private final Deadlines deadlines;
     private final AppendMoves moves;
@@ -148,13 +150,20 @@ final class AppendSearch implements Resumable {
     private int windowLevels = MIN_WINDOW;
     private long comparisons;
 
-    AppendSearch(Part part, ReadTrie trie, Budget budget) {
+    AppendSearch(Part part, Model<?> model, ReadTrie trie, Budget budget) {
         this.part = part;
+        this.model = model;
         this.budget = budget;
         deadlines = new Deadlines(part, budget);
         moves = new AppendMoves(part, trie, deadlines, budget);
         scores = new AppendScores(trie, deadlines, moves, budget);
         whole = new Run(List.of(moves.createInitial()), deadlines.count());
+    }
+
+    static Decision decide(Part part, Model<?> model, Budget budget) {
+        return ReadTrie.build(part, model, budget)
+                .map(trie -> new AppendSearch(part, model, trie, budget).finish())
+                .orElseGet(() -> new Decision.Unfit("there is more than appending and reading"));
     }
 
     @Override
@@ -214,9 +223,9 @@ final class AppendSearch implements Resumable {
                 : part.returnRank(deadlines.due(whole.furthest.level));
     }
 
-    /// The other searches report how far they got.
     @Override
     public Decision.Progress progress() {
-        return Decision.Progress.NONE;
+        int[] order = part.operations(moves.collectOrder(whole.furthest));
+        return Furthest.progress(part, model, order, furthestRank());
     }
 }

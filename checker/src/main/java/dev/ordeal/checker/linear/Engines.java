@@ -34,6 +34,9 @@ final class Engines {
     /// With fewer writes of unknown outcome, the search of a register is fast.
     private static final int MIN_UNKNOWN = 8;
 
+    /// The work that [AppendSearch] does before the general searches join it. They are seldom faster.
+    private static final long HEAD_START_PER_OPERATION = 50_000;
+
     static final Engine SEARCH =
             new Engine(
                     "search", "no other engine knows this model", Engines::any, 0, Search::decide);
@@ -154,7 +157,8 @@ final class Engines {
             with(new Engine(SEARCH.name(), SEARCH.why(), Engines::any, 0, Engines::takeTurns));
 
     /// For explaining, which asks often and with small bounds.
-    static final List<Engine> SINGLE = with(SEARCH);
+    static final List<Engine> SINGLE =
+            with(new Engine("repeated-appends", "", Engines::any, 0, AppendSearch::decide), SEARCH);
 
     private Engines() {}
 
@@ -171,18 +175,23 @@ final class Engines {
         return Stream.concat(ALL.stream(), Stream.of(PORCUPINE));
     }
 
-    private static List<Engine> with(Engine last) {
+    private static List<Engine> with(Engine... last) {
         List<Engine> engines = new ArrayList<>(SPECIAL);
-        engines.add(last);
+        engines.addAll(List.of(last));
         return List.copyOf(engines);
     }
 
-    /// Runs the general searches. For appends, a search of their own goes first.
+    /// Runs the general searches. For appends, a search of their own has a head start.
     private static Decision takeTurns(Part part, Model<?> model, Budget budget) {
-        List<Turns.Entry> entries = new ArrayList<>(SEARCHES);
-        ReadTrie.build(part, model, budget)
-                .<Turns.Starter>map(trie -> (same, its, own) -> new AppendSearch(part, trie, own))
-                .ifPresent(starter -> entries.addFirst(new Turns.Entry(starter, 0)));
+        ReadTrie trie = ReadTrie.build(part, model, budget).orElse(null);
+        if (trie == null) {
+            return Turns.decide(SEARCHES, part, model, budget);
+        }
+        List<Turns.Entry> entries = new ArrayList<>();
+        entries.add(
+                new Turns.Entry((same, its, own) -> new AppendSearch(part, model, trie, own), 0));
+        long delay = HEAD_START_PER_OPERATION * part.size();
+        SEARCHES.forEach(entry -> entries.add(new Turns.Entry(entry.starter(), delay)));
         return Turns.decide(entries, part, model, budget);
     }
 

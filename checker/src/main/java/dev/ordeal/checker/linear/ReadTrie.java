@@ -27,6 +27,7 @@ final class ReadTrie {
 
     private static final int ROOT = 0;
     private static final int BYTES_PER_NODE = 20;
+    private static final int ELEMENTS_PER_STEP = 16;
 
     /// A kind of change.
     ///
@@ -171,7 +172,7 @@ final class ReadTrie {
     }
 
     private int[] toSymbols(List<?> elements) {
-        budget.steps(1 + elements.size());
+        budget.steps(1 + elements.size() / ELEMENTS_PER_STEP);
         int[] path = new int[elements.size()];
         int length = 0;
         for (Object element : elements) {

@@ -42,11 +42,26 @@ final class SearchEvidence {
                 return result.with(states.get(), PossibleStates.NAME);
             }
         }
+        // Repeated appends that leave a long core fail by their numbers, so it needs nearly all of
+        // them.
+        if (core.length > MAX_READABLE && fitsAppendSearch(part, model, budget.part())) {
+            return describe(result, core);
+        }
         return describe(
                 result,
                 isBuiltIn
                         ? Cores.smallest(part, model, budget, core)
                         : Cores.shrinkBriefly(part, model, budget, core));
+    }
+
+    private static boolean fitsAppendSearch(Part part, Model<?> model, Budget budget) {
+        try {
+            return ReadTrie.build(part, model, budget).isPresent();
+        } catch (Exhausted e) {
+            return false;
+        } finally {
+            budget.release();
+        }
     }
 
     private static Optional<Decision> followStates(Part part, Model<?> model, Budget budget) {

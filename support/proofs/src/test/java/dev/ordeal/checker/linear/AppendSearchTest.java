@@ -15,7 +15,6 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,11 +75,7 @@ class AppendSearchTest {
     /// Decides a part, and verifies an order.
     private static Decision decide(Part part, Model<?> model, int seed) {
         Budget budget = Bounds.defaults().start();
-        Optional<ReadTrie> trie = ReadTrie.build(part, model, budget);
-        if (trie.isEmpty()) {
-            return new Decision.Unfit("it has no trie");
-        }
-        Decision decision = new AppendSearch(part, trie.get(), budget).finish();
+        Decision decision = AppendSearch.decide(part, model, budget);
         if (decision instanceof Decision.Linearizable(int[] order)) {
             assertThat(Verifier.refute(part, model, order, budget)).as("seed " + seed).isEmpty();
         }
