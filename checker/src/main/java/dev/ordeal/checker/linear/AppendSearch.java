@@ -75,7 +75,9 @@ final class AppendSearch implements Resumable {
         }
 
         private void add(AppendPrefix prefix) {
-            long more = BYTES_PER_PREFIX + 4L * prefix.used.length;
+            // A prefix shares the counts of its predecessor unless it adds an optional change.
+            boolean hasOwnCounts = prefix.change < 0 || !part.required(prefix.change);
+            long more = BYTES_PER_PREFIX + (hasOwnCounts ? 4L * prefix.used.length : 0);
             budget.take(more);
             bytes += more;
             prefix.score = scores.rate(prefix);

@@ -37,6 +37,12 @@ final class Engines {
     /// The work that [AppendSearch] does before the general searches join it. They are seldom faster.
     private static final long HEAD_START_PER_OPERATION = 50_000;
 
+    /// The work for each operation with which [Search] finishes a history in which it hardly ever goes back.
+    private static final long SEARCH_PASS = 50;
+
+    /// The same for [PossibleStates] and a model with few states. A late violation then need not wait for an order of all before it.
+    private static final long STATES_PASS = 300;
+
     static final Engine SEARCH =
             new Engine(
                     "search", "no other engine knows this model", Engines::any, 0, Search::decide);
@@ -147,10 +153,10 @@ final class Engines {
     /// The general searches. The proof without orders joins late, because the cores of the first search explain a violation better.
     private static final List<Turns.Entry> SEARCHES =
             List.of(
-                    new Turns.Entry(Search::start, 0),
-                    new Turns.Entry(Porcupine::start, 1),
-                    new Turns.Entry(Beam::new, 1),
-                    new Turns.Entry(PossibleStates::new, 500_000));
+                    new Turns.Entry(Search::start, 0, SEARCH_PASS),
+                    new Turns.Entry(Porcupine::start, 1, 0),
+                    new Turns.Entry(Beam::new, 1, 0),
+                    new Turns.Entry(PossibleStates::new, 500_000, STATES_PASS));
 
     /// For deciding: where one search is lost, another may not be.
     static final List<Engine> ALL =
@@ -189,9 +195,10 @@ final class Engines {
         }
         List<Turns.Entry> entries = new ArrayList<>();
         entries.add(
-                new Turns.Entry((same, its, own) -> new AppendSearch(part, model, trie, own), 0));
+                new Turns.Entry(
+                        (same, its, own) -> new AppendSearch(part, model, trie, own), 0, 0));
         long delay = HEAD_START_PER_OPERATION * part.size();
-        SEARCHES.forEach(entry -> entries.add(new Turns.Entry(entry.starter(), delay)));
+        SEARCHES.forEach(entry -> entries.add(new Turns.Entry(entry.starter(), delay, 0)));
         return Turns.decide(entries, part, model, budget);
     }
 

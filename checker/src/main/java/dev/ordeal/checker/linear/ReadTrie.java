@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// A trie of the lists or texts that the reads of a part have returned, for [AppendSearch]. Its nodes are the only states that matter:
@@ -27,6 +28,7 @@ final class ReadTrie {
 
     private static final int ROOT = 0;
     private static final int BYTES_PER_NODE = 20;
+    private static final int BYTES_PER_KIND = 120;
     private static final int ELEMENTS_PER_STEP = 16;
 
     /// A kind of change.
@@ -73,9 +75,7 @@ final class ReadTrie {
 
     /// Builds the trie of a part. It is empty unless the part has appends, and otherwise only reads and resets.
     static Optional<ReadTrie> build(Part part, Model<?> model, Budget budget) {
-        if (!(model instanceof AppendList
-                || model instanceof ListsAndTexts
-                || model instanceof KeyValue)) {
+        if (!hasAppend(part, model)) {
             return Optional.empty();
         }
         ReadTrie trie = new ReadTrie(part, model, budget);
@@ -88,7 +88,18 @@ final class ReadTrie {
         return Optional.of(trie);
     }
 
-    /// Returns false if an operation is neither a read nor a known change, or if there is no append.
+    private static boolean hasAppend(Part part, Model<?> model) {
+        if (!(model instanceof AppendList
+                || model instanceof ListsAndTexts
+                || model instanceof KeyValue)) {
+            return false;
+        }
+        String append = model instanceof AppendList list ? list.append() : "append";
+        return IntStream.range(0, part.size())
+                .anyMatch(i -> part.history().f(part.operation(i)).equals(append));
+    }
+
+    /// Returns false if an operation is neither a read nor a known change.
     private boolean addChanges(Part part) {
         Map<Change, Integer> numbers = new HashMap<>();
         for (int i = 0; i < part.size(); i++) {
@@ -105,11 +116,12 @@ final class ReadTrie {
             }
             kinds[i] = numbers.computeIfAbsent(change, first -> changes.size());
             if (kinds[i] == changes.size()) {
+                budget.take(BYTES_PER_KIND + 8L * change.elements.size());
                 changes.add(change);
                 paths.add(toSymbols(change.elements));
             }
         }
-        return !changes.stream().allMatch(Change::isReset);
+        return true;
     }
 
     private boolean isRead(String f) {

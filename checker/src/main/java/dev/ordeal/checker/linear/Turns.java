@@ -44,11 +44,12 @@ final class Turns {
     /// A search that takes part.
     ///
     /// @param delay the work that the first search does before this one joins
-    record Entry(Starter starter, long delay) {}
+    /// @param firstPass the work for each operation that its first turn has in addition
+    record Entry(Starter starter, long delay, long firstPass) {}
 
     private static final class Player {
         final Entry entry;
-        final Budget budget;
+        Budget budget;
         @Nullable Resumable search;
         long allowedWork;
         int furthestRank = -1;
@@ -67,6 +68,7 @@ final class Turns {
     private final List<Player> players = new ArrayList<>();
 
     private final Player first;
+    private final long bytesOfFirst;
 
     /// The bound that the first search has reached, and the longest order of all that reached one.
     private String whyOpen = "";
@@ -77,11 +79,11 @@ final class Turns {
         this.part = part;
         this.model = model;
         long wanted = MIN_BYTES + BYTES_PER_OPERATION * part.size();
-        long bytes =
+        bytesOfFirst =
                 Math.min(
                         budget.limitBytes(), Math.max(wanted, budget.limitBytes() / BOUND_DIVISOR));
         for (Entry entry : entries) {
-            long share = players.isEmpty() ? bytes : bytes / OTHERS_DIVISOR;
+            long share = players.isEmpty() ? bytesOfFirst : bytesOfFirst / OTHERS_DIVISOR;
             players.add(new Player(entry, budget.share(share)));
         }
         first = players.getFirst();
@@ -99,8 +101,7 @@ final class Turns {
 
     private Decision play() {
         Player favourite = first;
-        // Enough for a history in which the first search hardly ever returns.
-        first.allowedWork = 50L * part.size();
+        players.forEach(player -> player.allowedWork = player.entry.firstPass * part.size());
         for (long turn = FIRST_TURN;
                 !players.isEmpty();
                 turn = Math.min(turn + turn / 8, LONGEST_TURN)) {
@@ -139,6 +140,10 @@ final class Turns {
         Resumable search = player.search;
         try {
             if (search == null) {
+                // A search that starts after all before it have ended gets the memory of the first.
+                if (player.equals(players.getFirst())) {
+                    player.budget = player.budget.share(bytesOfFirst);
+                }
                 search = player.entry.starter.start(part, model, player.budget);
                 player.search = search;
             }

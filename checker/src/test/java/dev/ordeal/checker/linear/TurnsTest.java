@@ -22,8 +22,8 @@ class TurnsTest {
                     REGISTER)[0];
 
     private static final Turns.Entry ENDLESS =
-            new Turns.Entry((part, model, budget) -> new Endless(budget, 0), 0);
-    private static final Turns.Entry PORCUPINE = new Turns.Entry(Porcupine::start, 0);
+            new Turns.Entry((part, model, budget) -> new Endless(budget, 0), 0, 0);
+    private static final Turns.Entry PORCUPINE = new Turns.Entry(Porcupine::start, 0, 0);
 
     /// Searches until it is stopped, and takes some memory for each step.
     private static final class Endless implements Resumable {
@@ -81,7 +81,8 @@ class TurnsTest {
 
     @Test
     void aSearchThatRunsOutOfMemoryLeavesItToTheOthers() {
-        Turns.Entry greedy = new Turns.Entry((part, model, budget) -> new Endless(budget, 1024), 0);
+        Turns.Entry greedy =
+                new Turns.Entry((part, model, budget) -> new Endless(budget, 1024), 0, 0);
         Budget budget = Bounds.defaults().withBytes(1 << 20).start();
 
         assertThat(Turns.decide(List.of(greedy, PORCUPINE), PART, REGISTER, budget))
