@@ -230,7 +230,7 @@ final class ScreenAudit {
                                                 List.of(part[3].split(" or ", -1)),
                                                 damaged)));
         lines.add(
-                "At <time> <text>\\.( A probe found no effect\\.)?",
+                "At <time> <text>\\.( Its effect could not be confirmed\\.)?",
                 part ->
                         faults.stream()
                                 .anyMatch(fault ->

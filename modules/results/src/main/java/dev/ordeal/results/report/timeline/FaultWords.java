@@ -31,9 +31,11 @@ public record FaultWords(Timeline.Strike strike, boolean isPast) {
                 : "";
     }
 
-    /// A sentence with a leading space; empty unless the fault was probed in vain.
+    /// A sentence with a leading space; empty unless a measurement has failed to show the fault's effect.
     public static String doubt(Timeline.Strike strike) {
-        return Boolean.FALSE.equals(strike.effective()) ? " A probe found no effect." : "";
+        return Boolean.FALSE.equals(strike.effective())
+                ? " Its effect could not be confirmed."
+                : "";
     }
 
     private boolean isOutage() {
