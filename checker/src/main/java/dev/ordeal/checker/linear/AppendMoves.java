@@ -15,13 +15,15 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/// Lists how an order of appends, resets and reads can continue, for [AppendSearch]. Reads are placed as soon as they fit, and three
-/// rules leave out the changes that cannot help:
+/// Lists how an order of appends, resets and reads can continue, for [AppendSearch]. A *reset* is a put or a delete, and a *change* an
+/// append or a reset. To *place* an operation is to add it to the order. An operation is *optional* if its outcome is unknown, and
+/// otherwise *required*. Reads are placed as soon as they fit, and three rules leave out the changes that cannot help:
 ///
-/// - A change is placed only if a read can still see its result, or if it returns now.
+/// - A change is placed only if a read can still see its result, or if it is the next operation to return.
 /// - A change is *covered* if it was open at the last reset. It may have taken effect just before that reset, unseen. So it stays
 ///   available until it returns, and is then *dropped*. The search never tries the subsets and orders of the changes that nobody saw.
-/// - Of equal changes, only the covered and the uncovered one that return first are tried. An optional change counts as covered.
+/// - Equal changes can stand in for each other. So only two of them are tried: the covered one that returns first, and the uncovered one
+///   that returns first. An optional change counts as covered.
 final class AppendMoves {
     private final ReadTrie trie;
     private final Deadlines deadlines;
@@ -64,7 +66,7 @@ final class AppendMoves {
         }
     }
 
-    /// The [work][Transitions#work] so far.
+    /// Returns the effort of listing moves so far, in the [unit][Transitions#work] by which the searches take turns.
     long work() {
         return work;
     }
@@ -89,8 +91,9 @@ final class AppendMoves {
         return complete(initial);
     }
 
-    /// Lists prefixes of a level that together can continue in every way in which a real one can: the state is arbitrary, the open
-    /// reads have a place, the open changes are covered, and no optional change is used.
+    /// Lists the starting points for a search that begins in the middle of the history, at return number `level`. They allow everything
+    /// that the earlier operations could have led to: any value, the open reads already in the order, the open changes covered, and all
+    /// changes with an unknown outcome still available.
     List<AppendPrefix> listArbitrary(int level) {
         int invoked = deadlines.countInvoked(level);
         BitSet nodes = new BitSet();
@@ -192,7 +195,8 @@ final class AppendMoves {
         return changes.toArray();
     }
 
-    /// Whether appends can lead from a node to a read without a place, before a reset must take effect at `resetLevel`.
+    /// Whether a read can still see the value of this trie node: a read that the prefix lacks has a result that begins with that value, and
+    /// is invoked before return number `resetLevel`, by which a put or a delete must have replaced the value.
     private boolean leadsToRead(AppendPrefix prefix, int node, int resetLevel) {
         if (node == UNSEEN) {
             return false;

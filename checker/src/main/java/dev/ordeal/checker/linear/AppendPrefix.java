@@ -3,8 +3,8 @@ package dev.ordeal.checker.linear;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
-/// A prefix of an order in [AppendSearch]: its last change, the reads after that change, and a link to the prefix before. Only its
-/// `score` and `sweep` change once [AppendMoves] has returned it.
+/// The beginning of an order of operations in [AppendSearch]: its last change, the reads after that change, and a link to the shorter
+/// prefix. Once [AppendMoves] has returned it, only the two fields that rank it in the search's queue are written.
 final class AppendPrefix {
     private static final long[] NO_BITS = {};
 
@@ -55,7 +55,7 @@ final class AppendPrefix {
         return placed.get(returnLevel - level);
     }
 
-    /// Whether it can continue in every way in which another prefix with the same level and node can.
+    /// Whether this prefix can continue in every way in which the other can. Both must have the same `level` and `node`.
     boolean dominates(AppendPrefix other) {
         for (int w = 0; w < owed.length; w++) {
             if ((owed[w] & ~other.owed[w]) != 0 || (spent[w] & ~other.spent[w]) != 0) {

@@ -39,7 +39,7 @@ final class AppendScores {
         symbolCost = APPEND_COST / Math.max(1, trie.computeMeanAppendLength());
     }
 
-    /// The [work][Transitions#work] so far.
+    /// Returns the effort of rating prefixes so far, in the [unit][Transitions#work] by which the searches take turns.
     long work() {
         return work;
     }
@@ -99,7 +99,8 @@ final class AppendScores {
         return resets * RESET_COST + (int) (symbols * symbolCost);
     }
 
-    /// Lists the reads that are open at a level and the next few to be invoked, in the depth-first order of their nodes.
+    /// Lists the reads that are in flight just before return number `level`, and the next few to be invoked. They are sorted so that a
+    /// result is followed by those that begin with it.
     private int[] listNearReads(int level) {
         return nearReads.computeIfAbsent(
                 level,

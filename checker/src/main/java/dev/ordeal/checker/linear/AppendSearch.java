@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// An exact search for lists and texts whose appended values repeat, also with deletes and puts. Its states are the nodes of a
 /// [ReadTrie], and [AppendMoves] lists what can come next.
 ///
-/// While the search is stuck at a return, a second one works on a *window*: the operations shortly before that return, from an arbitrary
-/// state. If the window has no order, the part has none, and the earlier operations need not be tried in every order. Otherwise the
+/// While no order gets past the return of some operation, a second search works on a *window*: the operations shortly before that return, from an arbitrary
+/// state. If the window has no order, the whole history of the key has none, and the earlier operations need not be tried in every order. Otherwise the
 /// window grows.
 final class AppendSearch implements Resumable {
     /// The [work][Transitions#work] that each of the two searches does in its turn.
@@ -43,8 +43,9 @@ final class AppendSearch implements Resumable {
                             ? Integer.compare(other.score, one.score)
                             : Integer.compare(other.sweep, one.sweep);
 
-    /// A search from some prefixes to a level. It sweeps over the levels, and expands the best few prefixes of each (cyclic best-first
-    /// search). Most mistakes are recent, so every second sweep goes back twice as far, every fourth four times, and so on.
+    /// A search that extends some prefixes until one reaches a given return of the history. It sweeps over the returns in their order, and
+    /// expands the best few prefixes at each (cyclic best-first search). A dead end mostly comes from a recent choice, so a sweep usually
+    /// begins [#MIN_SWEEP] returns before the furthest prefix. Every second one goes back twice as far, every fourth four times, and so on.
     private final class Run {
         private final NavigableMap<Integer, PriorityQueue<AppendPrefix>> untried = new TreeMap<>();
 
@@ -188,7 +189,8 @@ final class AppendSearch implements Resumable {
         return null;
     }
 
-    /// Gives the window that ends with this level a turn. Returns true if it has no order.
+    /// Continues the search of the last few operations up to return number `level`, for [#TURN] units of work. Returns true if that has
+    /// proved that they have no valid order.
     private boolean refutesWindowUpTo(int level) {
         if (windowLevels >= level) {
             return false;

@@ -46,7 +46,7 @@ final class Deadlines {
         return byReturn.length;
     }
 
-    /// The operation that returns at a level.
+    /// Returns the operation whose return has this number, counted from 0 in the order of time.
     int due(int level) {
         return byReturn[level];
     }
@@ -61,7 +61,7 @@ final class Deadlines {
         return level < invokedCounts.length ? invokedCounts[level] : part.size();
     }
 
-    /// Lists the required operations that are open at a level, in the order of their returns.
+    /// Lists the operations with a known outcome that are in flight just before return number `level`, in the order of their returns.
     int[] listOpen(int level) {
         for (int next = open.size(); next <= level; next++) {
             IntStream earlier =
@@ -75,7 +75,7 @@ final class Deadlines {
         return open.get(level);
     }
 
-    /// Lists the operations that return up to and including a level, ascending.
+    /// Lists the operations of the returns 0 to `level`, in the order of their invocations.
     int[] listUpTo(int level) {
         return Arrays.stream(byReturn, 0, level + 1).sorted().toArray();
     }

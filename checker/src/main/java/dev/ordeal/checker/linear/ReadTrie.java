@@ -248,7 +248,7 @@ final class ReadTrie {
         return kinds[operation] < 0;
     }
 
-    /// The node that a required read has returned.
+    /// Returns the node of the value that a successful read has returned.
     int nodeOf(int read) {
         return readNodes[read];
     }
@@ -270,7 +270,7 @@ final class ReadTrie {
         return kinds[change];
     }
 
-    /// Computes how many elements or characters a kind of append has on average.
+    /// Computes the mean number of elements or characters of the distinct appended values.
     double computeMeanAppendLength() {
         return changes.stream()
                 .filter(change -> !change.isReset)
@@ -288,7 +288,7 @@ final class ReadTrie {
         return walk(isReset(change) ? ROOT : node, paths.get(kinds[change]));
     }
 
-    /// Whether the result of a required read begins with the value of a node.
+    /// Whether the result of a successful read begins with the value of a node.
     boolean leadsTo(int node, int read) {
         if (node == UNSEEN) {
             return false;

@@ -41,11 +41,12 @@ final class Turns {
         Resumable start(Part part, Model<?> model, Budget budget);
     }
 
-    /// A search that takes part.
+    /// One of the searches that take turns at the same operations.
     ///
+    /// @param starter creates the search at its first turn
     /// @param delay the work that the first search does before this one joins
-    /// @param firstPass the work for each operation that its first turn has in addition
-    record Entry(Starter starter, long delay, long firstPass) {}
+    /// @param headStartPerOperation its first turn is longer by this much work, times the number of operations
+    record Entry(Starter starter, long delay, long headStartPerOperation) {}
 
     private static final class Player {
         final Entry entry;
@@ -101,7 +102,8 @@ final class Turns {
 
     private Decision play() {
         Player favourite = first;
-        players.forEach(player -> player.allowedWork = player.entry.firstPass * part.size());
+        players.forEach(
+                player -> player.allowedWork = player.entry.headStartPerOperation * part.size());
         for (long turn = FIRST_TURN;
                 !players.isEmpty();
                 turn = Math.min(turn + turn / 8, LONGEST_TURN)) {

@@ -40,7 +40,7 @@ public record Course(List<Step> steps) {
         }
     }
 
-    /// Lazily draws so many courses of a fault that, if it chooses among the nodes at random, each node is almost surely hit by one.
+    /// Lazily draws random ways in which a fault can play out. There are enough that each node is almost surely hit by one of them.
     public static Stream<Course> drawMany(
             Fault fault, List<NodeId> nodes, Optional<NodeId> leader, long seed) {
         RandomGenerator random = new SplittableRandom(seed);

@@ -123,7 +123,8 @@ public record Strike(
                 .or(() -> draws.get().reduce((earlier, last) -> last));
     }
 
-    /// Returns this strike with the [course that hits a node][#drawCourseAt]; unchanged if its fault has no course among these nodes.
+    /// Returns this strike with its random choices [fixed so that it hits a node][#drawCourseAt]; unchanged if its fault is impossible among
+    /// these nodes.
     public Strike aimAt(NodeId node, List<NodeId> nodes) {
         return drawCourseAt(node, nodes).map(drawn -> resolved(atNanos, drawn)).orElse(this);
     }

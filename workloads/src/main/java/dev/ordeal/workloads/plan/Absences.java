@@ -75,7 +75,7 @@ public record Absences(List<NodeId> nodes, List<Fault> requested) {
         return nodes.stream().allMatch(leader -> aimAtOnly(leader, leader).isPresent());
     }
 
-    /// Whether any requested fault can take a minority away.
+    /// Whether any requested fault can cut off, crash or pause a minority of the nodes.
     boolean isAnyPossible() {
         return listAimed(nodes.getFirst(), away -> true).findAny().isPresent();
     }

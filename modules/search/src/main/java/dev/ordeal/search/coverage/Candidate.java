@@ -32,8 +32,8 @@ public record Candidate(Scenario whole, long endNanos) {
         return new Candidate(whole.withStrikes(strikes), newEndNanos);
     }
 
-    /// Ends the faults at a time of the load, which then goes on until the cluster has served again, for at most `maxRecoveryNanos`.
-    /// That time begins a round without strikes, so that it also disarms the strikes that still wait for an event.
+    /// Returns the try with all faults lifted `nanos` after the beginning of its load, and their triggers disarmed. The load then goes on
+    /// until the cluster has served again, for at most `maxRecoveryNanos`.
     public Candidate endingFaultsAt(long nanos, long maxRecoveryNanos) {
         Timing timing = Objects.requireNonNull(whole.timing());
         Timing.Round recovery = new Timing.Round(nanos, timing.latencyNanos(), timing.syncNanos());

@@ -75,7 +75,7 @@ final class IsolationProbe {
         othersWrote = majority.begin();
     }
 
-    /// Whether the probe may stop waiting for the changes that the majority has not answered yet.
+    /// Whether the probe may stop waiting for the writes that the majority has not answered yet.
     boolean mayStopWaitingForMajority() {
         return majority.mayHaveRejectedRest();
     }

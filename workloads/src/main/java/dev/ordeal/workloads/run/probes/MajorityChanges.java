@@ -83,8 +83,8 @@ final class MajorityChanges {
                 changes.stream().map(change -> change.answered).toArray(CompletableFuture[]::new));
     }
 
-    /// Whether the changes that have no answer yet may have been rejected: they are a user's own operations, and at most half of all. The
-    /// system may reject such an operation because of its arguments, and that looks the same as a node that does not serve.
+    /// Whether the writes that have not succeeded yet may have been rejected for their arguments. That is assumed if the workload is the
+    /// user's own, and at least half of the writes have succeeded: to Ordeal, such a rejection looks like a node that does not serve.
     boolean mayHaveRejectedRest() {
         return !calls.knowsOperations() && 2 * listPending().size() <= changes.size();
     }
