@@ -252,9 +252,10 @@ func startRaft(state *machine) *raft.Raft {
 	check(err)
 
 	// The library logs a new leader without its term. It calls this filter during the change of role.
+	// The term of the last vote would be wrong: a node that is being removed can win without voting for itself.
 	node.RegisterObserver(raft.NewObserver(nil, false, func(event *raft.Observation) bool {
 		if role, isRole := event.Data.(raft.RaftState); isRole && role == raft.Leader {
-			term, err := disk.GetUint64([]byte("LastVoteTerm"))
+			term, err := disk.GetUint64([]byte("CurrentTerm"))
 			check(err)
 			log.Printf("leads term %d", term)
 		}
