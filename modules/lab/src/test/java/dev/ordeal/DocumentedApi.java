@@ -56,14 +56,16 @@ final class DocumentedApi {
     /// A fenced block with its language, or inline code.
     private static final Pattern CODE = Pattern.compile("(?s)```(\\w*).*?```|`[^`\n]*`");
 
-    private static final Pattern STRING_OR_COMMENT = Pattern.compile("\"[^\"\n]*\"|//.*");
+    /// What names no member: a string, a comment, or an option of the command line.
+    private static final Pattern NO_NAME = Pattern.compile("\"[^\"\n]*\"|//.*|--[\\w-]+");
+
     private static final Pattern WORD = Pattern.compile("(?:\\bnew (?:\\w+\\.)*)?\\w+");
 
     /// The words of the code, and `new Name` for each constructor that it calls.
     private final Set<String> words = new HashSet<>();
 
     DocumentedApi(String javaCode) {
-        WORD.matcher(STRING_OR_COMMENT.matcher(javaCode).replaceAll(""))
+        WORD.matcher(NO_NAME.matcher(javaCode).replaceAll(""))
                 .results()
                 .forEach(word -> {
                     words.addAll(List.of(word.group().split("\\W")));

@@ -53,7 +53,7 @@ final class PublicApiTest {
     @Test
     void onlyWhatCodeNamesIsPromisedWithTheTypesOfItsSignature() throws Exception {
         SortedSet<String> lines =
-                new DocumentedApi("new Judge().check(\"judge\"); // Workload").describe();
+                new DocumentedApi("new Judge().check(\"judge\"); --judge // Workload").describe();
 
         assertThat(lines)
                 .contains("public dev.ordeal.checker.Judge()")
