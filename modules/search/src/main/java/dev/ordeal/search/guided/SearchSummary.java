@@ -147,7 +147,7 @@ public record SearchSummary(
     private String tooFewVerdicts() {
         if (count(ExitCode.VALID) + count(ExitCode.VIOLATED) == tries()
                 || (doubts.isEmpty() && tries() < NEEDED.minTries())) {
-            return "a verdict needs at least %s tries, but only %s finished: resume the search, or give it a longer --budget"
+            return "a verdict needs at least %s tries, but only %s finished: give the search a longer budget"
                     .formatted(NEEDED.minTries(), tries());
         }
         return "only %s of %s tries are valid: %s"
@@ -158,7 +158,7 @@ public record SearchSummary(
                                 .max(Comparator.comparingInt(Doubt::tries))
                                 .map(Doubt::sentence)
                                 .or(this::whyUnaccounted)
-                                .orElse("give it a longer --budget"));
+                                .orElse("give the search a longer budget"));
     }
 
     /// Returns what the search has reached, and what it has not. A violated try counts no opportunity for the mistake that it shows,
