@@ -18,6 +18,7 @@ public enum Mutant implements Flaw {
     SNAPSHOT_KEEPS_DELETED_KEYS(Mistake.WRONG_SNAPSHOT, "partition", "kv"),
     // A key of sus never changes once it exists, so for that workload this store is correct.
     SNAPSHOT_ONLY_ADDS_KEYS(Mistake.WRONG_SNAPSHOT, "partition", Names.CHANGING + " queue"),
+    SNAPSHOT_OMITS_NEW_KEYS(Mistake.WRONG_SNAPSHOT, "partition", "sus"),
 
     WRITE_KEEPS_OLD_VALUE(Mistake.STALE_READ, "none", "register"),
     // These two need a key without a value, which a run with --fixed-keys may not have. No mistake

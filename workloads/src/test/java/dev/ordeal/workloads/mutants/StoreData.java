@@ -36,7 +36,9 @@ final class StoreData {
             boolean keepsOwn =
                     (mutant == Mutant.SNAPSHOT_KEEPS_DELETED_KEYS && state == null)
                             || (mutant == Mutant.SNAPSHOT_ONLY_ADDS_KEYS
-                                    && states.containsKey(key));
+                                    && states.containsKey(key))
+                            || (mutant == Mutant.SNAPSHOT_OMITS_NEW_KEYS
+                                    && !states.containsKey(key));
             if (!keepsOwn) {
                 states.put(key, state);
             }
