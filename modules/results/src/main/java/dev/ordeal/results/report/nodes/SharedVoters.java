@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// at that node, and not at a leader.
 public final class SharedVoters {
     private static final Pattern VOTE = Pattern.compile("(?i)vot(e|ing)");
+    private static final Set<String> CHANGES_OF_MEMBERS = Set.of("membership", "replacement");
 
     /// Matches the lines about votes that give none, such as those of a pre-vote, a refusal or a start.
     private static final Pattern NO_BALLOT =
@@ -162,9 +164,23 @@ public final class SharedVoters {
         return Optional.of(
                 findDoubleVoter()
                         .map(this::describeVotes)
-                        .orElseGet(() ->
-                                "%s must have voted twice in term %s, unless a leader voted for the other or miscounted its votes."
-                                        .formatted(String.join(" or ", suspects), term)));
+                        .orElseGet(() -> describeSuspects(String.join(" or ", suspects))));
+    }
+
+    /// Majorities of different sets of voters need not overlap, so after a change of the members, nobody must have voted twice.
+    private String describeSuspects(String suspects) {
+        String sentence =
+                haveMembersChanged()
+                        ? "Either %s voted twice in term %s, or the leaders counted different voters, since the members had changed."
+                        : "%s must have voted twice in term %s, unless a leader voted for the other or miscounted its votes.";
+        return sentence.formatted(suspects, term);
+    }
+
+    private boolean haveMembersChanged() {
+        return run.timeline.struck().stream()
+                .filter(strike -> strike.fromNanos() <= untilNanos)
+                .filter(strike -> !strike.variant().equals("transfer"))
+                .anyMatch(strike -> CHANGES_OF_MEMBERS.contains(strike.kind()));
     }
 
     private String describeVotes(String voter) {

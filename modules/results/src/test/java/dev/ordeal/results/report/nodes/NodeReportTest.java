@@ -109,6 +109,16 @@ final class NodeReportTest {
     }
 
     @Test
+    void afterAChangeOfTheMembersNobodyMustHaveVotedTwice() throws IOException {
+        run.leads(100, "n1", 5);
+        run.strike(1500, "membership", "remove-one", "n1");
+        run.leads(2000, "n2", 5);
+        assertShows(
+                "election",
+                "Either n3 voted twice in term 5, or the leaders counted different voters");
+    }
+
+    @Test
     void aDivergenceListsTheOldCrashThatInterruptedARemovalAtTheDivergingNode() throws IOException {
         run.operation(100, "n1", "write", 7);
         run.operation(200, "n2", "write", 8);
