@@ -35,8 +35,7 @@ final class StoreData {
         snapshot.states.forEach((key, state) -> {
             boolean keepsOwn =
                     (mutant == Mutant.SNAPSHOT_KEEPS_DELETED_KEYS && state == null)
-                            || (mutant == Mutant.SNAPSHOT_ONLY_ADDS_KEYS
-                                    && states.containsKey(key))
+                            || (mutant == Mutant.SNAPSHOT_ONLY_ADDS_KEYS && states.containsKey(key))
                             || (mutant == Mutant.SNAPSHOT_OMITS_NEW_KEYS
                                     && !states.containsKey(key));
             if (!keepsOwn) {
