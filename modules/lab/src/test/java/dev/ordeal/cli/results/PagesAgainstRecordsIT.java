@@ -142,14 +142,15 @@ final class PagesAgainstRecordsIT {
 
     @Test
     void nightsInWhichABugGoesAndComesBack() throws Exception {
-        JsonNode id = runNight(2, ", bug: local-read").at("/signatures/0/id");
+        // Needs a bug with the same id for every seed, because night 3 retests only one id.
+        JsonNode id = runNight(2, ", bug: swapped-replies").at("/signatures/0/id");
         runNight(3, "");
         tab.open(project.resolve("results/index.html"), 1400);
         assertThat(tab.texts("#signatures .bug").getFirst()).isEqualTo("None.");
         assertThat(tab.texts("#signatures details dd").getFirst()).contains("night 2027-01-03");
 
         for (int day : List.of(4, 5)) {
-            JsonNode night = runNight(day, ", bug: local-read");
+            JsonNode night = runNight(day, ", bug: swapped-replies");
             assertThat(night.path("signatures"))
                     .extracting(seen -> seen.path("id"))
                     .containsExactly(id);
@@ -157,7 +158,7 @@ final class PagesAgainstRecordsIT {
             assertThat(tab.texts(day == 4 ? "#back h3" : "#known h3"))
                     .singleElement()
                     .asString()
-                    .contains(id.asText(), "planted: local-read");
+                    .contains(id.asText(), "planted: swapped-replies");
             assertThat(tab.texts(".banner .summary").getFirst())
                     .startsWith(night.at("/campaigns/0/runs") + " runs");
         }
