@@ -42,11 +42,18 @@ final class MissingKeysIT {
         return store;
     }
 
+    @Test
+    void aCorrectStoreIsValidOnceItsAnswersAreExplained() throws IOException {
+        describe(EMPTY, FOR_EVER, "result: /value").ordeal(0, SHORT_RUN);
+
+        assertThat(describe(NOT_FOUND, FOR_EVER, "result: /value").ordeal(2, SHORT_RUN))
+                .contains("an answer that the description does not explain", "absent: [200 TEXT]");
+        describe(NOT_FOUND, FOR_EVER, "result: /value, absent: [200 found]").ordeal(0, SHORT_RUN);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {EMPTY, NOT_FOUND})
-    void aCorrectStoreIsValidButAMisspeltPointerIsAnError(String missing) throws IOException {
-        describe(missing, FOR_EVER, "result: /value").ordeal(0, SHORT_RUN);
-
+    void aMisspeltPointerIsAnError(String missing) throws IOException {
         assertThat(describe(missing, FOR_EVER, "result: /vaule").ordeal(255, SHORT_RUN))
                 .contains("no /vaule in");
     }
