@@ -58,6 +58,7 @@ final class RaftContainersIT {
     @Test
     void aPlantedBugIsFound(@TempDir Path folder, TestInfo info) {
         Ordeal ordeal = new Ordeal(1, folder, null, false);
+        ordeal.instances.add(this);
         ordeal.invocation =
                 new TestInvocation(
                         getClass(), info.getTestMethod().orElseThrow(), "test", null, null, false);
