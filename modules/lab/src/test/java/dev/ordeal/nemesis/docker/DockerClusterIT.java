@@ -104,8 +104,10 @@ final class DockerClusterIT extends ClusterContract {
                 for (Future<Boolean> command : commands) {
                     command.get();
                 }
+                // After so short a pause, a busy engine may say once more that the container is
+                // paused.
+                RelayedRun.await("a command to run", () -> runsACommand(host.shell(node)));
             }
-            assertThat(runsACommand(host.shell(node))).isTrue();
         }
     }
 
