@@ -107,9 +107,10 @@ final class ReplayIT {
         }
         assertThat(made).extracting(FaultRef::kind).contains("kill", "partition");
         // Strikes that overlap may be recorded in another order, and on a busy machine the last
-        // ones come too late.
+        // ones come too late. The probe that makes a node catch up has strikes of its own.
         assertThat(madeOrLate)
                 .extracting(FaultRef::id)
+                .filteredOn(ids(plan.plan().strikes())::contains)
                 .containsExactlyInAnyOrderElementsOf(ids(possible));
     }
 }
