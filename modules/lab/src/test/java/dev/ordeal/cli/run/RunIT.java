@@ -271,9 +271,10 @@ final class RunIT {
             tool.destroyForcibly().waitFor();
         }
         String said = Files.readString(results.resolve("said"));
-        assertThat(tool.exitValue()).as(said).isZero();
-        assertThat(said).contains("stopping", "VALID: ");
-        assertThat(ordeal("check", latest().toString())).as(out + "\n" + err).isZero();
+        assertThat(tool.exitValue()).as(said).isEqualTo(2);
+        assertThat(said)
+                .contains("stopping", "are linearizable", "UNDECIDED: the run was interrupted");
+        assertThat(ordeal("check", latest().toString())).as(out + "\n" + err).isEqualTo(2);
     }
 
     @Test
@@ -311,7 +312,7 @@ final class RunIT {
         assertThat(tool.exitValue()).as(said).isEqualTo(2);
         assertThat(said)
                 .contains("8 not run: interrupted")
-                .contains("UNDECIDED: 1 valid, 0 violated, 0 undecided, 0 failed, 8 not run");
+                .contains("UNDECIDED: 0 valid, 0 violated, 1 undecided, 0 failed, 8 not run");
     }
 
     @Test
