@@ -48,7 +48,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- One timestamp for every archive entry: the same sources give the same jars. -->
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
 
     <grpc.version>1.86.0</grpc.version>
     <!-- Newer versions of the generator do not resolve for Linux. gRPC runs the code of older ones. -->
@@ -98,8 +98,8 @@
     <ordeal.forks>1</ordeal.forks>
     <!-- 1: only the JVM's quick compiler. Most tests end before the optimizing one (4) has paid for itself. -->
     <ordeal.test.jit>1</ordeal.test.jit>
-    <!-- The launcher allows the same two kinds of access. JDK 21 has no option for Unsafe, but ignores the property. -->
-    <ordeal.test.access>--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow</ordeal.test.access>
+    <!-- The launcher allows the same two kinds of access. -->
+    <ordeal.test.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</ordeal.test.access>
     <ordeal.test.jvm>-Xshare:auto -XX:+UseSerialGC -XX:TieredStopAtLevel=${ordeal.test.jit} ${ordeal.test.access}</ordeal.test.jvm>
   </properties>
 
@@ -420,8 +420,8 @@
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-toolchains-plugin</artifactId>
-          <version>3.3.0</version>
+          <artifactId>maven-enforcer-plugin</artifactId>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -536,19 +536,26 @@
           </archive>
         </configuration>
       </plugin>
-      <!-- Maven itself may run on 17; the newest JDK on the machine compiles and tests. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
+        <artifactId>maven-enforcer-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The plugin's own message points at a toolchains.xml that nobody needs; Maven prints this id next to it. -->
-            <id>Ordeal-needs-a-JDK-21-or-newer-please-install-one-or-set-JAVA_HOME</id>
+            <id>tool-versions</id>
             <goals>
-              <goal>select-jdk-toolchain</goal>
+              <goal>enforce</goal>
             </goals>
             <configuration>
-              <version>[21,)</version>
+              <rules>
+                <requireJavaVersion>
+                  <version>[25,)</version>
+                  <message>Ordeal needs JDK 25 or newer: set JAVA_HOME to its directory.</message>
+                </requireJavaVersion>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                  <message>Ordeal needs Maven 3.10 or newer: use ./mvnw, which downloads it.</message>
+                </requireMavenVersion>
+              </rules>
             </configuration>
           </execution>
         </executions>
@@ -720,8 +727,6 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <version>3.11.2</version>
             <configuration>
-              <!-- Comments are Markdown, which older ones do not read. -->
-              <release>25</release>
               <doclint>none</doclint>
               <quiet>true</quiet>
               <!-- The fonts would add 4 MB to each jar. -->
@@ -845,18 +850,6 @@
         <ordeal.testSeconds>3600</ordeal.testSeconds>
         <ordeal.forkSeconds>7200</ordeal.forkSeconds>
         <ordeal.test.jit>4</ordeal.test.jit>
-      </properties>
-    </profile>
-    <profile>
-      <!-- The formatter runs in Maven's own JVM and cannot read today's Java under 17. Continuous integration runs Maven on
-           a newer JDK, where the format is enforced. -->
-      <id>format-needs-21</id>
-      <activation>
-        <jdk>(,21)</jdk>
-      </activation>
-      <properties>
-        <spotless.check.skip>true</spotless.check.skip>
-        <spotless.apply.skip>true</spotless.apply.skip>
       </properties>
     </profile>
   </profiles>

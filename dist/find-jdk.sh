@@ -2,7 +2,7 @@
 # The version is read from the file "release"; starting a JVM to ask for it would take longer than the whole launcher.
 # shellcheck shell=sh disable=SC2034
 
-oldest=21   # what the sources need
+oldest=25   # what the sources need
 enough=25   # stop looking at the first of these
 
 jdk='' jdk_version=0 jdk_full=''

@@ -36,8 +36,8 @@ jobs:
             **/target/failsafe-reports
             results/runs
 
-  # The oldest Java that we promise to run on, as compiler and as JVM of the tests.
-  oldest:
+  # All tests that start processes, but need no Docker engine.
+  processes:
     runs-on: ubuntu-latest
     timeout-minutes: 60
     steps:
@@ -45,6 +45,6 @@ jobs:
       - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
         with:
           distribution: temurin
-          java-version: 21
+          java-version: 25
           cache: maven
       - run: mvn -B -ntp verify -Pprocesses

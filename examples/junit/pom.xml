@@ -4,7 +4,7 @@
   <artifactId>tickets</artifactId>
   <version>1</version>
   <properties>
-    <maven.compiler.release>21</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <ordeal.version>0.7.0</ordeal.version>
   </properties>

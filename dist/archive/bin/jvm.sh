@@ -1,13 +1,10 @@
-# How the launchers of the release archive and of a checkout start the JVM. They set home, jdk, jdk_version (25) and jdk_full (25.0.1) first.
+# How the launchers of the release archive and of a checkout start the JVM. They set home, jdk and jdk_full (25.0.1) first.
 # shellcheck shell=sh disable=SC2034,SC2154
 
-# Newer JVMs warn about features that Netty, protobuf, JNA and JLine use.
-quiet=''
-if [ "$jdk_version" -ge 22 ]; then quiet='--enable-native-access=ALL-UNNAMED'; fi
-if [ "$jdk_version" -ge 24 ]; then quiet="$quiet --sun-misc-unsafe-memory-access=allow"; fi
+# The JVM warns about features that Netty, protobuf, JNA and JLine use.
+quiet='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow'
 # Histories and simulations are many small objects.
-headers=''
-if [ "$jdk_version" -ge 25 ]; then headers=-XX:+UseCompactObjectHeaders; fi
+headers=-XX:+UseCompactObjectHeaders
 # An archive of loaded classes, which only this version of the JVM can use.
 archive=java-$jdk_full.archive
 
@@ -41,16 +38,11 @@ leader: "http://{ip}:{client}/leader"
 client: [client]
 claims: {register: serial}
 END
-  if [ "$jdk_version" -ge 25 ]; then
-    record=AOTCacheOutput
-    # Adapters are machine code, and machines with other processors may share a home directory.
-    untaught='-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTAdapterCaching'
-  else
-    record=ArchiveClassesAtExit untaught=''
-  fi
+  # Adapters are machine code, and machines with other processors may share a home directory.
+  untaught='-XX:+IgnoreUnrecognizedVMOptions -XX:+UnlockDiagnosticVMOptions -XX:-AOTRecordTraining -XX:-AOTAdapterCaching'
   # Word splitting is what separates the options.
   # shellcheck disable=SC2086
-  "$jdk/bin/java" $untaught "-XX:$record=$samples/archive" $quiet $headers ${3:-} -cp "$1" dev.ordeal.cli.Training \
+  "$jdk/bin/java" $untaught "-XX:AOTCacheOutput=$samples/archive" $quiet $headers ${3:-} -cp "$1" dev.ordeal.cli.Training \
     "$samples/1.jsonl" "$samples/null.jsonl" "$samples/ordeal.yaml" > /dev/null 2>&1 < /dev/null || rm -f "$samples/archive"
   # Other commands see the whole archive or none. An empty one says that it was tried.
   touch "$samples/archive"
@@ -120,12 +112,7 @@ start() {
   # An archive that does not fit is passed over without a word. The JVM refuses one beside these options.
   case $asked in *-Xshare* | *-XX:Shared* | *-XX:AOT* | *-XX:ArchiveClasses*) classes='' ;; esac
   if [ -s "$classes" ]; then
-    if [ "$jdk_version" -ge 25 ]; then
-      set -- -XX:AOTCache="$classes" -Xlog:aot=off "$@"
-    else
-      set -- -XX:SharedArchiveFile="$classes" -Xshare:auto "$@"
-    fi
-    set -- -Xlog:cds=off -Xlog:class+path=off "$@"
+    set -- -XX:AOTCache="$classes" -Xlog:aot=off -Xlog:cds=off -Xlog:class+path=off "$@"
   fi
   # Word splitting is what separates the options.
   # shellcheck disable=SC2086

@@ -23,7 +23,7 @@ final class ApiSignatures {
     /// Returns a line for the type, and one for each of the chosen members.
     static List<String> describe(Class<?> type, Predicate<Member> chosen) {
         return Stream.concat(
-                        Stream.of(declaration(type)),
+                        Stream.of(type.toGenericString()),
                         listMembers(type).filter(chosen).map(member -> describe(type, member)))
                 .toList();
     }
@@ -86,14 +86,6 @@ final class ApiSignatures {
                     Arrays.stream(wildcard.getUpperBounds()).forEach(it -> add(it, all));
             default -> {}
         }
-    }
-
-    /// JDK 21 leaves out the word `sealed`.
-    private static String declaration(Class<?> type) {
-        String text = type.toGenericString();
-        return type.isSealed()
-                ? text.replaceFirst("(sealed )?(interface|class) ", "sealed $2 ")
-                : text;
     }
 
     static boolean isPublic(Class<?> type) {

@@ -168,9 +168,6 @@ public final class Main implements BinaryOutput {
 
     /// Runs a command, and ends the program.
     static void run(String[] arguments, SignalMessage signalled) {
-        // Since JDK 22, it is not null even if output goes to a file, which would then have
-        // progress.
-        System.setProperty("jdk.console", "java.base");
         if (arguments.length > 0 && arguments[0].startsWith("--plugins")) {
             try {
                 // They may bring the command.

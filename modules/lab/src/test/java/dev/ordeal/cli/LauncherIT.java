@@ -128,7 +128,7 @@ final class LauncherIT {
             throws IOException {
         String script =
                 """
-                home=. jdk=$1 jdk_version=21 jdk_full=21
+                home=. jdk=$1 jdk_full=25
                 ORDEAL_JAVA_OPTS="$ORDEAL_JAVA_OPTS -XX:+PrintCommandLineFlags -version"
                 . "$0" && start . none "$2"
                 """;

@@ -130,7 +130,7 @@ record NodeImage(String name) {
             failure = build.run();
             if (system instanceof LendsJava lender
                     && failure.orElse("").contains(LendsJava.NO_JAVA)) {
-                notes.accept("its base offers no Java 21, so it gets the Java of this machine");
+                notes.accept("its base offers no Java 25, so it gets the Java of this machine");
                 failure = build.runWithJavaOf(lender);
             }
         }

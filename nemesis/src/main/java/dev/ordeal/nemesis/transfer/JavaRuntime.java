@@ -58,7 +58,7 @@ public record JavaRuntime(Optional<Path> installed) {
         return new JavaRuntime(Optional.of(ON_PATH));
     }
 
-    /// Returns the feature version of a Java, such as 21; 0 if the program does not run.
+    /// Returns the feature version of a Java, such as 25; 0 if the program does not run.
     private static int readVersion(Shell shell, Path java) throws IOException {
         // Without that option, the JVM would leave a directory in /tmp.
         Shell.Exit exit = run(shell, java.toString(), "-XX:-UsePerfData", "-version");

@@ -31,13 +31,13 @@ public final class MachineCheck {
     /// What runs may need: its name, how to get it, and what is impossible without it.
     private static final String NEEDS =
             """
-            JDK | install a JDK 21 or newer, for example from https://adoptium.net | building from source, and clients in Java source
+            JDK | install a JDK 25 or newer, for example from https://adoptium.net | building from source, and clients in Java source
             cores | give the machine 2 or more, or run with --nodes 3 | five real nodes that restart quickly
             memory | give the machine 2 GiB or more | clusters of JVM nodes
             signals | use Linux or macOS, or --cluster docker | --cluster process
             clocks | use Linux and allow ptrace, or --cluster docker | --faults clock on processes
             python3 | install Python 3 | clients and examples in Python
-            node | install Node 18 or newer | clients in JavaScript
+            node | install Node.js 26 or newer | clients in JavaScript
             go | install Go | clients that are run with go run
             """;
 

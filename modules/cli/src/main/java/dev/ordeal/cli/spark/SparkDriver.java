@@ -153,9 +153,7 @@ public final class SparkDriver {
         }
         command.add("--enable-native-access=ALL-UNNAMED");
         command.addAll(FOR_SIMULATIONS);
-        if (Runtime.version().feature() >= 24) {
-            command.add("--sun-misc-unsafe-memory-access=allow");
-        }
+        command.add("--sun-misc-unsafe-memory-access=allow");
         properties(master, ours).forEach((name, value) -> command.add("-D" + name + "=" + value));
         command.addAll(List.of("-cp", home.resolve("jars/*") + File.pathSeparator + joined(ours)));
         command.add("dev.ordeal.cli.Main");

@@ -3,6 +3,7 @@ package dev.ordeal.cli.terminal;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.Secrets;
 import java.io.IOException;
+import java.io.Console;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -18,10 +19,10 @@ public final class Output extends PrintWriter {
         super(new OutputStreamWriter(stream, stream.charset()), true);
     }
 
-    /// Whether standard output is a terminal. `Main` selects a console provider that returns null if it is not.
-    @SuppressWarnings("SystemConsoleNull")
+    /// Whether standard output is a terminal.
     public static boolean isTerminal() {
-        return System.console() != null;
+        Console console = System.console();
+        return console != null && console.isTerminal();
     }
 
     public static int width() {

@@ -89,7 +89,7 @@ final class BaseWithoutJavaIT {
         assertThatThrownBy(() -> NodeImage.of(new WithForeignJava(folder), docker, notes::add))
                 .isInstanceOf(ClusterException.class)
                 .hasMessageContainingAll(
-                        "offers no Java 21",
+                        "offers no Java 25",
                         "does not run in it (GLIBC_9.99 not found)",
                         "debian:trixie-slim");
     }

@@ -108,7 +108,7 @@ public final class Agent implements ClassFileTransformer {
     }
 
     public static void premain(String arguments, Instrumentation instrumentation) throws Exception {
-        if (!ChildJvm.VERSIONS.contains(Runtime.version().feature())) {
+        if (Runtime.version().feature() != ChildJvm.VERSION) {
             refuse("this is " + Runtime.version());
         }
         Set<Module> ours = Set.of(Agent.class.getModule());
@@ -139,7 +139,7 @@ public final class Agent implements ClassFileTransformer {
 
     private static void refuse(String why) {
         System.err.printf(
-                "code runs in simulation on JDK 25 and 24 only: %s. Set ORDEAL_JAVA_HOME to another JDK 25%n",
+                "code runs in simulation on JDK 25 only: %s. Set ORDEAL_JAVA_HOME to another JDK 25%n",
                 why);
         Runtime.getRuntime().halt(255);
     }

@@ -22,13 +22,10 @@ import java.util.jar.Manifest;
 import java.util.stream.Stream;
 import org.objectweb.asm.ClassReader;
 
-/// The command line of a JVM with the agent, in which simulations run. The JVM that asks for it needs no options and can be of any version.
+/// The command line of a JVM with the agent, in which simulations run. The JVM that asks for it needs no options, and can be a newer one.
 public final class ChildJvm {
-    /// The version that simulates where the machine has it.
+    /// The version of the JDK whose internals the agent knows.
     public static final int VERSION = 25;
-
-    /// All whose insides the agent knows, the better one first.
-    static final List<Integer> VERSIONS = List.of(VERSION, 24);
 
     private ChildJvm() {}
 
@@ -150,7 +147,7 @@ public final class ChildJvm {
     /// @throws IllegalStateException if there is none; the message says what to do
     public static Path java() {
         String problem =
-                "no JDK 25 or 24 found, and the simulation supports no other version: install a JDK 25 beside yours (for example from https://adoptium.net), or set ORDEAL_JAVA_HOME to its directory. The archive of a release has a runtime of its own";
+                "no JDK 25 found, and the simulation supports no other version: install a JDK 25 beside yours (for example from https://adoptium.net), or set ORDEAL_JAVA_HOME to its directory. The archive of a release has a runtime of its own";
         return find(System.getenv())
                 .map(home -> home.resolve("bin").resolve(program()))
                 .orElseThrow(() -> new IllegalStateException(problem));
@@ -162,7 +159,7 @@ public final class ChildJvm {
 
     static Optional<Path> find(Map<String, String> environment) {
         String chosen = environment.getOrDefault("ORDEAL_JAVA_HOME", "");
-        if (!chosen.isEmpty() && VERSIONS.stream().anyMatch(each -> isJdk(Path.of(chosen), each))) {
+        if (!chosen.isEmpty() && canSimulate(Path.of(chosen))) {
             return Optional.of(Path.of(chosen));
         }
         Set<Path> homes = new LinkedHashSet<>();
@@ -202,9 +199,7 @@ public final class ChildJvm {
                 homes.add(each.resolve("libexec/openjdk.jdk/Contents/Home"));
             }
         }
-        return VERSIONS.stream()
-                .flatMap(version -> homes.stream().filter(home -> isJdk(home, version)))
-                .findFirst();
+        return homes.stream().filter(ChildJvm::canSimulate).findFirst();
     }
 
     private static List<Path> in(Path folder) {
@@ -215,12 +210,12 @@ public final class ChildJvm {
         }
     }
 
-    /// Whether this is a JDK of a version, by its file "release": that takes no start of a JVM.
-    private static boolean isJdk(Path home, int version) {
+    /// Whether this is a JDK of [#VERSION], by its file "release": that takes no start of a JVM.
+    private static boolean canSimulate(Path home) {
         try {
             return Files.isExecutable(home.resolve("bin").resolve(program()))
                     && Files.readAllLines(home.resolve("release")).stream()
-                            .anyMatch(line -> line.matches("JAVA_VERSION=\"?" + version + "\\b.*"));
+                            .anyMatch(line -> line.matches("JAVA_VERSION=\"?" + VERSION + "\\b.*"));
         } catch (IOException e) {
             return false;
         }

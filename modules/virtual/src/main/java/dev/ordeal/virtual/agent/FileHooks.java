@@ -58,9 +58,7 @@ public final class FileHooks {
         placed(nio, "chown(PATHII)V", "changes");
         placed(nio, "lchown(PATHII)V", "changesLink");
         placed(nio, "chmod(PATHI)V", "changes");
-        if (Runtime.version().feature() >= 25) {
-            placed(nio, "fchmodat(IPATHII)V", "changes");
-        }
+        placed(nio, "fchmodat(IPATHII)V", "changes");
         placed(nio, "utimensat(IPATHJJI)V", "changes");
         placed(nio, "opendir(PATH)J", "reads");
         placed(nio, "access(PATHI)I", "reads");

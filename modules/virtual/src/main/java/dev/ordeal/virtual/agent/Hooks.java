@@ -334,17 +334,9 @@ public final class Hooks {
     }
 
     /// VirtualThread.schedule: its timers in virtual time.
-    public static Object schedule(Object virtualThread, Object command, long delay, Object unit) {
-        return timeout((VirtualNode) Jdk.scheduler((Thread) virtualThread), command, delay, unit);
-    }
-
-    /// The same in JDK 24, where the method is static. It is called at the end of the thread's step.
-    public static Object schedule(Object command, long delay, Object unit) {
-        return timeout(Simulation.inside().node(), command, delay, unit);
-    }
-
     @SuppressWarnings("FutureReturnValueIgnored") // the virtual thread keeps it
-    private static Object timeout(VirtualNode node, Object command, long delay, Object unit) {
+    public static Object schedule(Object virtualThread, Object command, long delay, Object unit) {
+        VirtualNode node = (VirtualNode) Jdk.scheduler((Thread) virtualThread);
         long nanos = ((TimeUnit) unit).toNanos(delay);
         return new Timeout(Simulation.inside().world.after(node, nanos, (Runnable) command));
     }

@@ -8,7 +8,6 @@ import java.util.Hashtable;
 import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
@@ -74,21 +73,11 @@ public final class ProcessStatics {
         first(
                 ofJvm -> new AtomicInteger(1),
                 "java/util/concurrent/Executors$DefaultThreadFactory.poolNumber");
-        first(ProcessStatics::delayer, "java/util/concurrent/CompletableFuture$Delayer.delayer");
         first(ofJvm -> new AtomicLong(), "jdk/internal/net/http/HttpClientImpl.CLIENT_IDS");
         first(ofJvm -> new LogManager() {}, "java/util/logging/LogManager.manager");
         first(
                 ofJvm -> new Logger(Logger.GLOBAL_LOGGER_NAME, null) {},
                 "java/util/logging/Logger.global");
-    }
-
-    /// JDK 24 has one thread for the delays of all futures.
-    private static Object delayer(Object ofJvm) {
-        var own =
-                new ScheduledThreadPoolExecutor(
-                        1, ((ScheduledThreadPoolExecutor) ofJvm).getThreadFactory());
-        own.setRemoveOnCancelPolicy(true);
-        return own;
     }
 
     private final Map<String, Object> values = new HashMap<>();

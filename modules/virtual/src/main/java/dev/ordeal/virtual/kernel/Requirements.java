@@ -13,8 +13,6 @@ import java.util.Optional;
 
 /// What a machine must have so that programs can run on simulated ones. It needs no root, no container and no compiler.
 public final class Requirements {
-    private static final int OLDEST_JAVA = 22;
-
     /// Linux 5.19 keeps signals from a call until it is answered.
     private static final int OLDEST_LINUX = 5 * 1000 + 19;
 
@@ -26,12 +24,6 @@ public final class Requirements {
         if (!system.matches("Linux on (amd64|aarch64)")) {
             return Optional.of(
                     "the simulation needs Linux on x86-64 or arm64, and this is " + system);
-        }
-        if (Runtime.version().feature() < OLDEST_JAVA) {
-            return Optional.of(
-                    "the tool needs a JDK 25 or 24 for the simulation, as the archive of a release has one, and runs on "
-                            + Runtime.version().feature()
-                            + ": install a JDK 25, or set ORDEAL_JAVA_HOME to its directory");
         }
         String version = System.getProperty("os.version").toLowerCase(Locale.ROOT);
         String[] parts = version.split("\\D", 3);

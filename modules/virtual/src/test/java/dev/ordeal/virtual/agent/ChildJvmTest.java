@@ -56,13 +56,13 @@ final class ChildJvmTest {
     }
 
     @Test
-    void aJdk24IsTakenBeforeA25OnlyIfItIsChosen(@TempDir Path folder) throws IOException {
+    void onlyAJdk25IsTakenEvenIfAnotherIsChosen(@TempDir Path folder) throws IOException {
         String older = jdk(folder, "24.0.2").toString();
         String unknown = jdk(folder, "26").toString();
         String best = jdk(folder, "25.0.1").toString();
 
-        assertThat(ChildJvm.find(Map.of("ORDEAL_JAVA_HOME", older, "JAVA_HOME", best)))
-                .contains(Path.of(older));
+        assertThat(ChildJvm.find(Map.of("ORDEAL_JAVA_HOME", best, "JAVA_HOME", older)))
+                .contains(Path.of(best));
         assertThat(
                         ChildJvm.find(
                                         Map.of(

@@ -57,7 +57,7 @@ public final class ProcessPrograms extends InSimulation {
                 });
     }
 
-    /// By reflection, because the interfaces are newer than these tests, and libraries do so too.
+    /// By reflection, as libraries do that also support older JDKs.
     public void callsNativeFunctions() {
         start(
                 node(),

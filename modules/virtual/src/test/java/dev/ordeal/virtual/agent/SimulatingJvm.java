@@ -7,6 +7,6 @@ public final class SimulatingJvm {
     private SimulatingJvm() {}
 
     public static void assumeInstalled() {
-        assumeTrue(ChildJvm.find(System.getenv()).isPresent(), "virtual time needs a JDK 25 or 24");
+        assumeTrue(ChildJvm.find(System.getenv()).isPresent(), "virtual time needs a JDK 25");
     }
 }

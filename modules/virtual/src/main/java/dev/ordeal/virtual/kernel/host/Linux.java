@@ -21,83 +21,50 @@ import dev.ordeal.virtual.kernel.abi.Structs.Pollfd;
 import dev.ordeal.virtual.kernel.abi.Structs.Stat;
 import dev.ordeal.virtual.kernel.abi.Structs.Timespec;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemorySegment;
+import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
-import java.lang.reflect.Array;
-import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Optional;
+import java.util.Arrays;
 
 /// The system calls that the supervisor itself makes. All return a negative error instead of setting `errno`. One thread at a time uses
 /// this class: the one that carries the simulation.
 public final class Linux {
-
     /// For paths.
-    private static final Scratch PATH;
+    private static final Scratch PATH = new Scratch(8 << 10);
 
     /// For what calls write: descriptors, times, small files.
-    private static final Scratch SMALL;
+    private static final Scratch SMALL = new Scratch(64 << 10);
 
-    private static final Scratch ERROR;
-    private static final MethodHandle CALL;
-    private static final MethodHandle SPAWN;
-
-    static {
-        try {
-            PATH = new Scratch(8 << 10);
-            SMALL = new Scratch(64 << 10);
-            ERROR = new Scratch(8);
-            CALL = function("syscall");
-            SPAWN = function("posix_spawn");
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this JVM makes no system calls", e);
-        }
-    }
+    private static final Scratch ERROR = new Scratch(8);
+    private static final MethodHandle CALL = linkFunction("syscall");
+    private static final MethodHandle SPAWN = linkFunction("posix_spawn");
 
     private Linux() {}
 
-    /// A function of the C library, with up to seven numbers. By reflection, because this module also compiles with a JDK 21, which
-    /// has these classes only as a preview.
-    private static MethodHandle function(String name) throws ReflectiveOperationException {
-        Class<?> linker = Class.forName("java.lang.foreign.Linker");
-        Class<?> option = Class.forName("java.lang.foreign.Linker$Option");
-        Class<?> layout = Class.forName("java.lang.foreign.MemoryLayout");
-        Class<?> descriptor = Class.forName("java.lang.foreign.FunctionDescriptor");
-        Class<?> segment = Class.forName("java.lang.foreign.MemorySegment");
-        Object number =
-                Class.forName("java.lang.foreign.ValueLayout").getField("JAVA_LONG").get(null);
-        Object numbers = Array.newInstance(layout, 7);
-        for (int i = 0; i < 7; i++) {
-            Array.set(numbers, i, number);
-        }
-        Object options = Array.newInstance(option, 2);
-        Object errors = new String[] {"errno"};
-        Array.set(
-                options,
-                0,
-                option.getMethod("captureCallState", String[].class).invoke(null, errors));
-        Array.set(options, 1, option.getMethod("firstVariadicArg", int.class).invoke(null, 1));
-        Object here = linker.getMethod("nativeLinker").invoke(null);
-        Object library = linker.getMethod("defaultLookup").invoke(here);
-        Method find =
-                Class.forName("java.lang.foreign.SymbolLookup").getMethod("find", String.class);
-        Object function = ((Optional<?>) find.invoke(library, name)).orElseThrow();
-        Object type =
-                descriptor
-                        .getMethod("of", layout, numbers.getClass())
-                        .invoke(null, number, numbers);
+    /// Links a function of the C library that takes up to seven numbers. Its `errno` goes to [#ERROR].
+    @SuppressWarnings("restricted")
+    private static MethodHandle linkFunction(String name) {
+        Linker linker = Linker.nativeLinker();
+        MemoryLayout[] arguments = new MemoryLayout[7];
+        Arrays.fill(arguments, ValueLayout.JAVA_LONG);
         MethodHandle call =
-                (MethodHandle)
-                        linker.getMethod("downcallHandle", segment, descriptor, options.getClass())
-                                .invoke(here, function, type, options);
-        return MethodHandles.insertArguments(call, 0, segment(ERROR.address, ERROR.size()));
+                linker.downcallHandle(
+                        linker.defaultLookup().findOrThrow(name),
+                        FunctionDescriptor.of(ValueLayout.JAVA_LONG, arguments),
+                        Linker.Option.captureCallState("errno"),
+                        Linker.Option.firstVariadicArg(1));
+        return MethodHandles.insertArguments(call, 0, segmentAt(ERROR.address, ERROR.size()));
     }
 
-    private static Object segment(long address, long size) throws ReflectiveOperationException {
-        Class<?> segment = Class.forName("java.lang.foreign.MemorySegment");
-        Object at = segment.getMethod("ofAddress", long.class).invoke(null, address);
-        return segment.getMethod("reinterpret", long.class).invoke(at, size);
+    @SuppressWarnings("restricted")
+    private static MemorySegment segmentAt(long address, long size) {
+        return MemorySegment.ofAddress(address).reinterpret(size);
     }
 
     /// A file as memory that is shared, to read and to write, as long as this process lives.
@@ -107,23 +74,11 @@ public final class Linux {
             throw new IllegalStateException(
                     "cannot share memory: mmap returned " + Errno.ofRaw(address));
         }
-        try {
-            Method buffer =
-                    Class.forName("java.lang.foreign.MemorySegment").getMethod("asByteBuffer");
-            return new Scratch((ByteBuffer) buffer.invoke(segment(address, size)));
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this JVM makes no system calls", e);
-        }
+        return new Scratch(segmentAt(address, size).asByteBuffer());
     }
 
     static long address(ByteBuffer direct) {
-        try {
-            Class<?> segment = Class.forName("java.lang.foreign.MemorySegment");
-            Object of = segment.getMethod("ofBuffer", java.nio.Buffer.class).invoke(null, direct);
-            return (long) segment.getMethod("address").invoke(of);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this JVM makes no system calls", e);
-        }
+        return MemorySegment.ofBuffer(direct).address();
     }
 
     public static long call(SystemCall call, long a, long b, long c, long d, long e, long f) {
