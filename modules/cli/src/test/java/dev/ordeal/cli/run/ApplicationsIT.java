@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ApplicationsIT {
     private static final Path EXAMPLES = Path.of(System.getProperty("ordeal.home"), "examples");
 
-    private static final String SESSIONS = "../cli/src/test/resources/sessions";
+    private static final String SESSIONS = "../modules/cli/src/test/resources/sessions";
 
     @TempDir private Path directory;
 
