@@ -21,13 +21,20 @@ final class RowsIT {
     }
 
     private DescribedService forum(String mode, String user) throws IOException {
+        // Only the script can create a role: the user of the application may not.
+        Files.writeString(
+                directory.resolve("postgres.sh"),
+                Files.readString(Path.of("../../examples/wallet/postgres.sh"))
+                        .replace(
+                                "\nEND\n",
+                                "\ncreate role reader login in role pg_read_all_data\nEND\n"));
         DescribedService service = new DescribedService(directory);
         service.write(
                 "forum.py",
                 """
                 name: forum
                 services:
-                  db: {start: [sh, "%s", "{data}"], ports: [5432]}
+                  db: {start: [sh, postgres.sh, "{data}"], ports: [5432]}
                   web: {start: [/usr/bin/python3, forum.py, %s, "20000"], ports: {client: 8000}, after: [db]}
                 database: {service: db, name: postgres, user: %s}
                 serial: {rows: true}
@@ -38,10 +45,7 @@ final class RowsIT {
                   delete: {http: "DELETE /topics/{topic}", refused: [404]}
                   archive: {http: "POST /archive/{topic}"}
                 """
-                        .formatted(
-                                Path.of("../../examples/wallet/postgres.sh").toRealPath(),
-                                mode,
-                                user));
+                        .formatted(mode, user));
         return service;
     }
 

@@ -17,9 +17,7 @@ create table if not exists audit_log (id serial primary key, topic int, what tex
 create table if not exists pulse (id serial primary key, at timestamp default now());
 create table if not exists archive as select n, md5(n::text) from generate_series(1, %s) n;
 insert into board values (1, 2000000000) on conflict do nothing;
-alter table board enable row level security;
-drop role if exists reader;
-create role reader login in role pg_read_all_data
+alter table board enable row level security
 """
 
 
