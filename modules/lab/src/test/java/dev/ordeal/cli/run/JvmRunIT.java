@@ -163,9 +163,8 @@ final class JvmRunIT {
                 .as("%s%s", out, err)
                 .isEqualTo(1);
 
-        // A follower misses the writes that came after the last power failure.
         assertThat(out.toString())
-                .contains("VIOLATED: stale read of k", "the power failed and undid changes.txt");
+                .contains("VIOLATED: lost write of k", "the power failed and undid changes.txt");
 
         assertThat(
                         ordeal(
