@@ -11,7 +11,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -87,7 +86,8 @@ final class ShrinkIT {
                         "This proves that 1 strike, 0 keys, 1 client and .* are enough to violate nodes .*, and again in 5 of 5 tries");
         Scenario small = Plans.read(latest().plan());
         assertThat(small.plan().strikes()).hasSize(1);
-        assertThat(small.spec().time()).isLessThan(Duration.ofSeconds(4));
+        // The first run has gone on beyond its 4 s, until each kind of kill had been tested.
+        assertThat(small.spec().time()).isLessThan(given.spec().time());
         assertThat(latest().report()).exists();
         assertThat(Folders.list(folder.resolve("results/runs"))).hasSize(2);
         assertThat(folder.resolve("results")).isDirectoryNotContaining("glob:**/shrinking-*");
