@@ -24,7 +24,7 @@ import javax.tools.ToolProvider;
 /// Runs a command of Ordeal in another JVM, which has Apache Spark and its options, and is the driver of the cluster. The class that connects
 /// the two is compiled here, each time, because the normal build has no Spark.
 public final class SparkDriver {
-    private static final String VERSION = "4.2.0";
+    private static final String VERSION = "4.3.0";
 
     /// The source of the class in the module `spark`, which is a resource beside this class.
     private static final String CONNECTOR = "SparkCampaign.java";

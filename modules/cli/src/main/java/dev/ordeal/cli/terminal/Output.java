@@ -2,8 +2,8 @@ package dev.ordeal.cli.terminal;
 
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.Secrets;
-import java.io.IOException;
 import java.io.Console;
+import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.PrintStream;
 import java.io.PrintWriter;

@@ -144,14 +144,14 @@ final class PlainDatagrams extends DatagramSocketImpl {
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // the JDK calls it
+    @SuppressWarnings({"InlineMeSuggester", "removal"}) // the JDK calls it
     @Override
     protected void setTTL(byte ttl) {
         setTimeToLive(ttl);
     }
 
     @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // the JDK calls it
+    @SuppressWarnings({"InlineMeSuggester", "removal"}) // the JDK calls it
     @Override
     protected byte getTTL() {
         return (byte) getTimeToLive();
