@@ -54,6 +54,7 @@
     <protobuf.version>4.37.1</protobuf.version>
     <error-prone.version>2.54.0</error-prone.version>
     <nullaway.version>0.14.4</nullaway.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <jmh.version>1.37</jmh.version>
     <google-java-format.version>2.0.0</google-java-format.version>
 
@@ -331,10 +332,21 @@
         <artifactId>logback-classic</artifactId>
         <version>1.6.10</version>
       </dependency>
+      <!-- docker-java brings the last two, which work only with the same version of the first. -->
       <dependency>
         <groupId>org.bouncycastle</groupId>
         <artifactId>bcprov-jdk18on</artifactId>
-        <version>1.87</version>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcpkix-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcutil-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
       </dependency>
       <dependency>
         <groupId>net.java.dev.jna</groupId>
