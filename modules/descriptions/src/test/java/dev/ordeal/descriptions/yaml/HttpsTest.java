@@ -170,6 +170,7 @@ final class HttpsTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '#',
+            commentCharacter = '%',
             textBlock =
                     """
                     {to: "https://api:8443"}                        # unable to find valid certification path
@@ -258,6 +259,7 @@ final class HttpsTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '#',
+            commentCharacter = '%',
             textBlock =
                     """
                     to: "api:8443", tls: {ca: none.pem}            # GET /              # no readable file "none.pem"

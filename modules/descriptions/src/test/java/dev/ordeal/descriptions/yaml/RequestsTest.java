@@ -339,6 +339,7 @@ final class RequestsTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '#',
+            commentCharacter = '%',
             textBlock =
                     """
                     {next: Link}                          # |Link: </p?a=0>; rel=prev|Link: </p?a=2>; rel="next" # ''  # /p?a=2
@@ -395,6 +396,7 @@ final class RequestsTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '#',
+            commentCharacter = '%',
             textBlock =
                     """
                     "next":"http://localhost/?p=2"                     # {next: /next}
@@ -494,6 +496,7 @@ final class RequestsTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '#',
+            commentCharacter = '%',
             textBlock =
                     """
                     mutation { buy } # ok: [200]              # {"message":"sold out"}                    # Unknown
@@ -525,6 +528,7 @@ final class RequestsTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '#',
+            commentCharacter = '%',
             textBlock =
                     """
                     http: POST /, until: {/state: done}                  # it must be a read

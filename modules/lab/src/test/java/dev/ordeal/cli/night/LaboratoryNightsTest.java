@@ -171,6 +171,7 @@ final class LaboratoryNightsTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
+            quoteCharacter = '`',
             value = {
                 "campaigns: {a: {sim: registre}} | there is no workload \"registre\"",
                 "campaigns: {a: {sim: queue}} | ordeal-raft cannot run queue",
