@@ -27,7 +27,14 @@ final class LauncherIT {
     void signalDuringTheBuildEndsMavenToo() throws Exception {
         Path home = checkout();
         Path maven = Files.createDirectories(folder.resolve("bin")).resolve("mvn");
-        Files.writeString(maven, "#!/bin/sh\necho process $$\nexec sleep 600\n");
+        Files.writeString(
+                maven,
+                """
+                #!/bin/sh
+                case $* in *--version) exec echo Apache Maven 3.10.0 ;; esac
+                echo process $$
+                exec sleep 600
+                """);
         Files.setPosixFilePermissions(maven, PosixFilePermissions.fromString("rwx------"));
 
         ProcessBuilder builder =
