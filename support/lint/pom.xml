@@ -17,8 +17,6 @@
     of one for each, and no test waits for it. Nothing uses its classes.</description>
 
   <properties>
-    <!-- The paths of the files that Error Prone and NullAway check, as a regular expression. The lint of the compiler checks all. -->
-    <ordeal.lintedFiles>.*</ordeal.lintedFiles>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <gpg.skip>true</gpg.skip>
@@ -184,12 +182,13 @@
               <compilerArgs combine.children="append">
                 <!-- Left out of "all": classfile and processing speak of other people's class files and of annotations that no
                      processor claims; serial wants version numbers for exceptions that nobody ever serializes; path
-                     misses the main classes, of which this module has none. -->
-                <arg>-Xlint:all,-classfile,-processing,-serial,-path</arg>
+                     misses the main classes, of which this module has none; fallthrough objects to protoc's code, and Error Prone
+                     checks ours for it. -->
+                <arg>-Xlint:all,-classfile,-processing,-serial,-path,-fallthrough</arg>
                 <arg>-Werror</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.*|(?!${ordeal.lintedFiles}).* -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:DefaultLocale:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.ordeal -XepOpt:NullAway:UnannotatedSubPackages=dev.ordeal.node.rpc.proto -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup</arg>
+                <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/target/generated-.* -XepDisableWarningsInGeneratedCode -Xep:NullAway:ERROR -Xep:DefaultLocale:ERROR -XepOpt:NullAway:AnnotatedPackages=dev.ordeal -XepOpt:NullAway:UnannotatedSubPackages=dev.ordeal.node.rpc.proto -XepOpt:NullAway:TreatGeneratedAsUnannotated=true -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand,picocli.CommandLine.ArgGroup</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
                 <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>

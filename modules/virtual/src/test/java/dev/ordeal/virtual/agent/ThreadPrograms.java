@@ -318,6 +318,7 @@ public final class ThreadPrograms extends InSimulation {
                 });
     }
 
+    @SuppressWarnings("restricted")
     public void refusals() {
         start(
                 node(),
