@@ -401,12 +401,12 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         }
 
         @Override
-        public void testAborted(ExtensionContext context, Throwable cause) {
+        public void testAborted(ExtensionContext context, @Nullable Throwable cause) {
             folder.deleteIfEmpty();
         }
 
         @Override
-        public void testFailed(ExtensionContext context, Throwable cause) {
+        public void testFailed(ExtensionContext context, @Nullable Throwable cause) {
             invocation.failures().incrementAndGet();
             note(true);
         }

@@ -16,7 +16,7 @@ abstract class StoredProjectTests {
 
     @TempDir private Path directory;
 
-    /// @param release its commit, which names its folder in `released`
+    /// @param release its commit, which names its folder in `released/`
     StoredProjectTests(String release) {
         this.release = release;
     }

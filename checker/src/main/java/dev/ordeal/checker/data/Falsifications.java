@@ -75,7 +75,7 @@ final class Falsifications {
                 lists.add(Collections.unmodifiableList(changed));
             }
         }
-        return lists;
+        return Collections.unmodifiableList(lists);
     }
 
     private static List<Object> changeFields(Map<?, ?> map, int depth) {

@@ -2,6 +2,7 @@ package dev.ordeal.checker.formats;
 
 import dev.ordeal.checker.formats.EtcdFormat.Request;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +100,7 @@ final class EtcdRevisions {
         if (answer.get("Txn") instanceof Map<?, ?> txn) {
             maps(txn.get("Results")).forEach(result -> shown.addAll(maps(result.get("KVs"))));
         }
-        return shown;
+        return Collections.unmodifiableList(shown);
     }
 
     private static List<Request> withOlderReads(List<Request> requests, Consumer<String> note) {

@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +88,7 @@ final class Spellings {
             notes.add(
                     "words such as \"not found\" and \"(nil)\", which nobody wrote, were taken for absent");
         }
-        return notes;
+        return Collections.unmodifiableList(notes);
     }
 
     private void unifyKeys() {

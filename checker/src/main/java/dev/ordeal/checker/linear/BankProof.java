@@ -11,6 +11,7 @@ import dev.ordeal.checker.model.Call;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -223,7 +224,7 @@ public final class BankProof {
                     state.spent,
                     spent -> states.add(new State(seen, done, spent)));
         }
-        return states;
+        return Collections.unmodifiableList(states);
     }
 
     /// Spends unanswered transfers in all ways that lead to the balances of a read. They are never needed earlier, since transfers commute.

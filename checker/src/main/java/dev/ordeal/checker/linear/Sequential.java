@@ -9,6 +9,7 @@ import dev.ordeal.checker.model.Model;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -204,7 +205,7 @@ public final class Sequential {
                 readers.add(new int[ops.values]);
                 writers.add(new int[ops.values]);
             }
-            return registers;
+            return Collections.unmodifiableList(registers);
         }
 
         private static void count(List<int[]> counts, int part, int value, int change) {

@@ -11,6 +11,7 @@ import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.model.EtcdStore.Entry;
 import dev.ordeal.checker.model.EtcdStore.Store;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -127,7 +128,7 @@ final class EtcdHindsight implements Model<EtcdHindsight.State> {
         if (!Boolean.FALSE.equals(failed) && !list(txn.get("Conditions")).isEmpty()) {
             steps.addAll(maps("txn", txn.get("OperationsOnFailure")));
         }
-        return steps;
+        return Collections.unmodifiableList(steps);
     }
 
     private static Map<?, ?> outcome(Call call) {

@@ -186,27 +186,27 @@ final class EtcdRequests {
     /// Adds a step of a transaction to the draft; false if it cannot have this result.
     private static boolean happened(
             Draft draft, Map<?, ?> step, Map<?, ?> result, boolean answered) {
-        switch (text(step.get("Type"))) {
+        return switch (text(step.get("Type"))) {
             case "put-operation" -> {
                 Map<?, ?> put = map("put", step.get("Put"));
                 Object value = Absent.visible(put.get("Value"));
                 draft.put(text(put.get("Key")), value, number(put.get("LeaseID")));
-                return true;
+                yield true;
             }
             case "delete-operation" -> {
                 String key = text(map("delete", step.get("Delete")).get("Key"));
                 boolean there = draft.done().entry(key) != null;
                 draft.delete(key);
-                return !answered || number(result.get("Deleted")) == (there ? 1 : 0);
+                yield !answered || number(result.get("Deleted")) == (there ? 1 : 0);
             }
-            case "range-operation" -> {
-                return !answered
-                        || answersOptions(draft.done(), map("range", step.get("Range")), result);
-            }
+            case "range-operation" ->
+                    !answered
+                            || answersOptions(
+                                    draft.done(), map("range", step.get("Range")), result);
             case String other ->
                     throw new IllegalArgumentException(
                             "a step of a txn is a put-, delete- or range-operation, not " + other);
-        }
+        };
     }
 
     static Map<?, ?> optional(@Nullable Object value) {

@@ -16,6 +16,7 @@ import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.linear.Plural;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -145,7 +146,7 @@ public final class TestCommands {
                 failures.add(
                         failure(command, isBeforeLoad, lines, failures.isEmpty() ? telling : line)
                                 .at(site(command, test))));
-        return failures;
+        return Collections.unmodifiableList(failures);
     }
 
     private static FailureSite site(Operation command, String test) {

@@ -165,7 +165,7 @@ final class CommandEngine implements ContainerEngine {
         PushbackInputStream archive =
                 new PushbackInputStream(calls.guard("cp", copy.getInputStream())) {
                     @Override
-                    public void close() {
+                    public synchronized void close() {
                         copy.destroyForcibly();
                     }
                 };

@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Fault.Lasting;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -124,6 +125,6 @@ public record Partition(Shape shape) implements OwnFault {
                 }
             }
         }
-        return links;
+        return Collections.unmodifiableList(links);
     }
 }

@@ -82,7 +82,7 @@ public final class HelperLinks {
         trouble = now;
     }
 
-    /// Returns the delay and the loss of a link, as the request `links` takes them; empty if it has neither.
+    /// Returns the delay and the loss of a link, as the request "links" takes them; empty if it has neither.
     public String formatImpairment(Link link) {
         long late = trouble.lateNanos(link);
         long lostIfCut = trouble.unreachable().contains(link) ? UNREACHABLE : ALL_LOST;

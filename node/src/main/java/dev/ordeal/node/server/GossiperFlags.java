@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +98,6 @@ final class GossiperFlags {
         if (!input.isBlank()) {
             flags.addAll(List.of("--names", input));
         }
-        return flags;
+        return Collections.unmodifiableList(flags);
     }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.plan;
 
 import dev.ordeal.workloads.workload.Workload;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
@@ -72,6 +73,6 @@ public record LoadVariant(Texts values, Texts keys, int keyCount, int retried) {
             long after = DELAYS.get(random.nextInt(DELAYS.size())) * MILLI;
             retries.add(new Retry(after, random.nextInt(nodes)));
         }
-        return retries;
+        return Collections.unmodifiableList(retries);
     }
 }

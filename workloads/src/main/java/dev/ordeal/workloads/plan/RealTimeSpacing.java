@@ -9,6 +9,7 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -94,7 +95,7 @@ final class RealTimeSpacing {
                             && turn.restartNanos == 0
                             && turn.round > ROUNDS_WITHOUT_OVERLAP;
         }
-        return strikes;
+        return Collections.unmodifiableList(strikes);
     }
 
     /// Restarts come last in the first round, so that a slow one cannot keep another kind from its first strike.

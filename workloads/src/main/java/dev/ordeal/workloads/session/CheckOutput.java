@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -117,7 +118,7 @@ final class CheckOutput {
                 pieces.put(piece, lateness);
             }
         }
-        return pieces;
+        return Collections.unmodifiableMap(pieces);
     }
 
     /// Operations of the load that contradict each other stay wrong however long the run waits, unless they are a list of lost ones.

@@ -234,7 +234,7 @@ final class ProgramCheckTest {
         assertThat(VerdictJson.read(run.verdict()).findings()).containsExactly(finding);
     }
 
-    /// The columns are `wait`, the output at the first read and after two minutes, and the result. No output is a pass.
+    /// The columns are `wait:`, the output at the first read and after two minutes, and the result. No output is a pass.
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -41,7 +41,7 @@ public record DeclaredCheck(
         where = Collections.unmodifiableSortedMap(new TreeMap<>(where));
     }
 
-    /// A check whose description states `wait`.
+    /// A check whose description states `wait:`.
     public DeclaredCheck(
             String name,
             Promise promise,

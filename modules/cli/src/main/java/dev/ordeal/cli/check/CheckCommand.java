@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -251,7 +252,7 @@ public final class CheckCommand extends OrdealCommand {
     private Map<Input, Path> pages(List<Input> inputs, boolean alone) {
         Map<Input, Path> pages = new HashMap<>();
         if (html == null || inputs.isEmpty()) {
-            return pages;
+            return Collections.unmodifiableMap(pages);
         }
         if (alone && !Files.isDirectory(html)) {
             return Map.of(inputs.getFirst(), html);
@@ -273,6 +274,6 @@ public final class CheckCommand extends OrdealCommand {
             }
             pages.put(input, html.resolve(free + ".html"));
         }
-        return pages;
+        return Collections.unmodifiableMap(pages);
     }
 }

@@ -20,6 +20,7 @@ public final class Output extends PrintWriter {
     }
 
     /// Whether standard output is a terminal.
+    @SuppressWarnings("SystemConsoleNull") // Since JDK 25, it can be null again.
     public static boolean isTerminal() {
         Console console = System.console();
         return console != null && console.isTerminal();

@@ -25,7 +25,7 @@ final class HttpApiIT {
     @TempDir private Path directory;
 
     /// @param keys further ones of the check `kept`
-    /// @param check a further line under `checks`
+    /// @param check a further line under `checks:`
     private DescribedService service(String bug, String keys, String check) throws IOException {
         DescribedService service = new DescribedService(directory);
         service.write(

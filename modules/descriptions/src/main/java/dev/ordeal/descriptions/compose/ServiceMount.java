@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// An entry of a service's `volumes`, `tmpfs`, `secrets` or `configs`.
+/// An entry of a service's `volumes:`, `tmpfs:`, `secrets:` or `configs:`.
 ///
 /// @param source the user's file or directory; null: it has at first what the image has there
 /// @param volume its name, if it has one, perhaps with a path in it

@@ -29,7 +29,7 @@ sealed interface FormationStep {
     /// @throws IOException with the answer, if it has not succeeded
     void run(NodeId node, NodeId leader, FormsCluster.Started cluster) throws IOException;
 
-    /// Empty if the section has neither `http` nor `command`.
+    /// Empty if the section has neither `http:` nor `command:`.
     static Optional<FormationStep> read(Section step, ServiceReader reader, UserCommands commands) {
         Optional<List<String>> command = step.optionalTexts("command");
         Optional<String> http = step.optionalText("http");

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 /// The key `http.to`: the service that gets the requests, and its client port.
 ///
 /// @param http the section, for problems
-/// @param scheme `http`, `https`, or empty if none is typed
+/// @param scheme "http", "https", or empty if none is typed
 record HttpTarget(Section http, String scheme, String service, int port) {
     private static final Pattern FORM =
             Pattern.compile("(?:(https?)://)?([\\w.-]+)(?::([1-9]\\d{0,4}))?/?");

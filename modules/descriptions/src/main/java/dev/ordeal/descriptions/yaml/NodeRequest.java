@@ -53,7 +53,7 @@ record NodeRequest(
                                 : ok));
     }
 
-    /// Reads the key `port` beside `http`.
+    /// Reads the key `port:` beside `http:`.
     static String readPort(Section step, List<String> ports) {
         String port = step.optionalText("port").orElse(TestedSystem.CLIENT);
         if (!ports.contains(port)) {

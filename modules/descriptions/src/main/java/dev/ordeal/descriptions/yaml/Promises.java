@@ -110,7 +110,7 @@ record Promises(Map<String, Boolean> tolerates, List<LogInvariant> invariants) {
         patterns.forEach((rule, pattern) ->
                 invariant(map, name, once && rule == APPLIED ? APPLIED_ONCE : rule, pattern)
                         .ifPresent(invariants::add));
-        return invariants;
+        return Collections.unmodifiableList(invariants);
     }
 
     private static Optional<LogInvariant> invariant(

@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.system.InvalidSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -300,7 +301,7 @@ public final class Section {
                     };
             sections.add(new Section(file, map, path(key) + "." + (sections.size() + 1)));
         }
-        return sections;
+        return Collections.unmodifiableList(sections);
     }
 
     private static Node textAt(Node place, String text) {

@@ -47,7 +47,7 @@ final class ServiceReader {
     /// The `Host` that clients send to this service; empty: its address.
     private final String host;
 
-    /// @param name empty for a file without `services`
+    /// @param name empty for a file without `services:`
     ServiceReader(Section file, Section service, String name, UserCommands commands) {
         this.service = service;
         this.name = name;

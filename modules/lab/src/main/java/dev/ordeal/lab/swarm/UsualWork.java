@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -89,7 +90,7 @@ public record UsualWork(long runs, Map<String, Figure> events) {
                                 usual.mean));
             }
         });
-        return excess;
+        return Collections.unmodifiableList(excess);
     }
 
     private static long times(Map<String, Long> coverage, String event) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ public record PowerLoss(List<File> files, int changedNames) {
                     losses.put(line.logOffset, new PowerLoss(line.files, line.changedNames));
                 }
             }
-            return losses;
+            return Collections.unmodifiableMap(losses);
         } catch (IOException e) {
             return Map.of();
         }

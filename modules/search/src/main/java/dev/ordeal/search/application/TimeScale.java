@@ -71,7 +71,8 @@ public record TimeScale(List<Long> timers, long minNanos, long maxNanos) {
             return rng.logBetween(minNanos, maxNanos);
         }
         // Retries with a back-off have many short timers, which would crowd out the long ones.
-        long nanos = Math.max(rng.oneOf(near), rng.oneOf(near));
+        long first = rng.oneOf(near);
+        long nanos = Math.max(first, rng.oneOf(near));
         return rng.between(nanos, Math.min(maxNanos, nanos + nanos / 10));
     }
 }

@@ -27,6 +27,7 @@ import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -335,7 +336,7 @@ final class SearchPageWriter {
                 cells.add(new SearchPage.Cell(node, "", fault, count.tries(), count.violated()));
             }
         }
-        return cells;
+        return Collections.unmodifiableList(cells);
     }
 
     /// Within each kind, those that need a look come first.

@@ -9,6 +9,7 @@ import dev.ordeal.search.serial.RequestSurvey.UsedKey;
 import dev.ordeal.search.trace.Step;
 import dev.ordeal.workloads.plan.Episode.Request;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -302,7 +303,7 @@ final class Pairings {
         sequels(one, one)
                 .forEach(sequel ->
                         races.addAll(races(distinct.followedBy(sequel), one, one, false)));
-        return races;
+        return Collections.unmodifiableList(races);
     }
 
     /// The races of a request with an exact copy, with other values, and from a second user.

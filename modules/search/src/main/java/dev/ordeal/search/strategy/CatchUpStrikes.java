@@ -159,7 +159,7 @@ public record CatchUpStrikes(
                             rng.oneOf(crashes),
                             rng.seed()));
         }
-        return strikes;
+        return Collections.unmodifiableList(strikes);
     }
 
     /// Leaves the leader in place, with what it believes about the laggard, and makes all progress depend on these two. Nobody knows yet

@@ -54,9 +54,14 @@ public record CrashPoints() implements FaultStrategy {
                                                     : EventRule.Side.BEFORE,
                                             true,
                                             false)
-                                    .strike(Math.min(window.anyTime(), window.anyTime()), 1)));
+                                    .strike(drawEarlyTime(window), 1)));
         }
         return strikes;
+    }
+
+    private static long drawEarlyTime(Window window) {
+        long first = window.anyTime();
+        return Math.min(first, window.anyTime());
     }
 
     /// Draws crashes in the work that follows rare events, such as the receipt of a snapshot. Its calls are of usual kinds, so that no other

@@ -11,6 +11,7 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import java.io.Serializable;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -94,7 +95,7 @@ public record BugId(
             }
             hasAnomaly |= role == CheckRole.HISTORY;
         }
-        return bugs;
+        return Collections.unmodifiableList(bugs);
     }
 
     /// The bugs of a run that are neither this one nor likely to be its consequences.

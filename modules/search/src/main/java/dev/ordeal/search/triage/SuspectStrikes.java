@@ -118,7 +118,7 @@ final class SuspectStrikes {
             Stream.ofNullable(history.node(operation)).forEach(nodes::add);
             timeline.findLeaderAt(history.invokedNanos(operation)).ifPresent(nodes::add);
         }
-        return nodes;
+        return Collections.unmodifiableSet(nodes);
     }
 
     private boolean hitsEvidence(Timeline.Strike strike) {

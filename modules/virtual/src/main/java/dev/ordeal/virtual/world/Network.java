@@ -55,7 +55,7 @@ public final class Network {
         machines.fixed.put(name, List.copyOf(addresses));
     }
 
-    /// Forwards the TCP connections to an address to a port of a machine, as Docker does for `ports`.
+    /// Forwards the TCP connections to an address to a port of a machine, as Docker does for `ports:`.
     public void publish(InetSocketAddress at, String machine, int port) {
         machines.published.putIfAbsent(at, new Machines.Forward(machine, port));
     }

@@ -34,6 +34,7 @@ import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -316,6 +317,6 @@ public final class Healing {
         Set<NodeId> nonVoters = new TreeSet<>(cluster.nodes());
         nonVoters.removeAll(cluster.lost());
         nonVoters.removeIf(it -> nodes.stream().allMatch(node -> node.voters().contains(it)));
-        return nonVoters;
+        return Collections.unmodifiableSet(nonVoters);
     }
 }

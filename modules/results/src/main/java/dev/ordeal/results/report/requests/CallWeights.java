@@ -4,6 +4,7 @@ import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.trace.Span;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -93,7 +94,7 @@ final class CallWeights {
             }
         }
         kept.add(writes.getLast());
-        return kept;
+        return Collections.unmodifiableSet(kept);
     }
 
     /// Of calls with the same weight, those come first that are nearest to a key call, or else to the end.

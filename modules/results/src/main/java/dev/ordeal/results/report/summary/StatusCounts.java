@@ -9,6 +9,7 @@ import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.history.Responses;
 import java.io.Serializable;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -89,7 +90,7 @@ public record StatusCounts(Map<String, Map<Period, Map<String, Integer>>> counts
                                                                 byPeriod.getOrDefault(
                                                                         period, Map.of()))))
                                 .toList()));
-        return rows;
+        return Collections.unmodifiableList(rows);
     }
 
     private static String heading(Period period) {

@@ -20,6 +20,7 @@ import dev.ordeal.results.report.summary.Cause;
 import dev.ordeal.results.report.summary.FindingCard;
 import dev.ordeal.results.report.summary.Summary;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -186,6 +187,6 @@ public final class BriefReport {
                                 more == 0
                                         ? ""
                                         : "; the report has " + Plural.of(more, "more line")));
-        return lines;
+        return Collections.unmodifiableList(lines);
     }
 }

@@ -208,7 +208,7 @@ final class EtcdRecipes extends EtcdClient {
         return Completion.saw(seen, last);
     }
 
-    /// The range from `key/` to `key0`, which is the first key after all keys below it.
+    /// The range from "key/" to "key0", which is the first key after all keys below it.
     private static Map<String, Object> below(String key) {
         return new HashMap<>(Map.of("key", base64(key + "/"), "range_end", base64(key + "0")));
     }

@@ -3,6 +3,7 @@ package dev.ordeal.virtual.agent.points;
 import dev.ordeal.virtual.world.Equipment;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -68,7 +69,7 @@ public final class JvmEquipment implements Equipment {
         }
         // A JVM may start itself again, or hand its options to a child.
         options.removeAll(program.arguments());
-        return options;
+        return Collections.unmodifiableList(options);
     }
 
     private static boolean hasAgents(Loaded java) {

@@ -11,6 +11,7 @@ import dev.ordeal.virtual.kernel.host.MemoryMap;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /// A part of a mapped file that has instructions.
@@ -37,7 +38,7 @@ record TextSection(int from, int size) {
                 sections.add(new TextSection(from, to - from));
             }
         }
-        return sections;
+        return Collections.unmodifiableList(sections);
     }
 
     private static ByteBuffer sectionHeaders(int file) {

@@ -116,7 +116,7 @@ public final class Futexes {
     /// In the order of waiting: a place has the number of a real inode in it.
     private final Map<Place, ArrayDeque<Waiter>> waiting = new LinkedHashMap<>();
 
-    /// For some operations, `timeout` is a number of waiters (`val2`).
+    /// For some operations, `timeout` is a number of waiters (the manual calls it val2).
     public Result futex(
             LinuxThread thread, long uaddr, int op, int val, long timeout, long uaddr2, int val3) {
         if (thread.hasWaited()) {
