@@ -46,6 +46,6 @@ record InvocationFolder(Path path) {
 
     /// Deletes the folder if the invocation has written nothing.
     void deleteIfEmpty() {
-        var unused = path.toFile().delete();
+        var _ = path.toFile().delete();
     }
 }

@@ -43,7 +43,7 @@ final class MachineLock implements BeforeEachCallback, AfterEachCallback {
         threads.acquire();
         hasPermit = true;
         channel = FileChannel.open(file, CREATE, WRITE);
-        var unused = channel.lock();
+        var _ = channel.lock();
     }
 
     /// JUnit calls this also if [#beforeEach] has failed, or was never called.

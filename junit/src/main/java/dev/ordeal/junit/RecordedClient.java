@@ -161,7 +161,7 @@ public final class RecordedClient {
         } catch (Exception e) {
             return thrown(f, name, e, began);
         } catch (Error e) {
-            var unused = thrown(f, name, e, began);
+            var _ = thrown(f, name, e, began);
             throw e;
         }
         long now = recorder.nanos();
@@ -171,7 +171,7 @@ public final class RecordedClient {
             result = seen.apply(value);
         } catch (IllegalArgumentException e) {
             // The test is wrong, and not the system.
-            var unused = thrown(f, name, e, began);
+            var _ = thrown(f, name, e, began);
             throw e;
         }
         recorder.succeeded.incrementAndGet();

@@ -107,7 +107,7 @@ final class VirtualTest {
 
     private static Shared warmUp(Request request) throws InterruptedException, IOException {
         VirtualTest first = new VirtualTest(request, 0, Shared.UNKNOWN);
-        var unused = first.run();
+        var _ = first.run();
         boolean again =
                 first.failure != null
                         && first.invocation.isOfAnExtension(first.failure)

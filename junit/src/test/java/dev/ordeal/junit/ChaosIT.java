@@ -158,8 +158,7 @@ final class ChaosIT {
         }
 
         private static void write(Address address, String value) throws Exception {
-            var unused =
-                    send(address, HttpRequest.newBuilder().PUT(BodyPublishers.ofString(value)));
+            var _ = send(address, HttpRequest.newBuilder().PUT(BodyPublishers.ofString(value)));
         }
 
         private static String send(Address address, HttpRequest.Builder request) throws Exception {

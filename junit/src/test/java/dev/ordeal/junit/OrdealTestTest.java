@@ -124,7 +124,7 @@ final class OrdealTestTest {
             RecordedClient client = ordeal.noEffect(IllegalArgumentException.class).client();
             // Had the first been taken for a failure, or the second for unknown, this would be
             // violated, or would be believed.
-            var unused =
+            var _ =
                     client.write(
                             "x",
                             1,

@@ -86,7 +86,7 @@ final class OrderedPrograms {
         try (ExecutorService one = Executors.newSingleThreadExecutor();
                 ExecutorService many = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < 3; i++) {
-                Future<?> unused = one.submit(() -> cells.get("a").next());
+                Future<?> _ = one.submit(() -> cells.get("a").next());
             }
             one.submit(() -> cells.put("b", new Cell())).get();
             assertThat(cells.get("a").value).isEqualTo(3);

@@ -73,7 +73,7 @@ final class AppendedTexts {
     /// Returns why this engine cannot decide the part, or null.
     private @Nullable String collectPieces() {
         if (model.initial() instanceof String text) {
-            boolean unused = pieces.addBeginning(text, INITIAL);
+            var _ = pieces.addBeginning(text, INITIAL);
         } else if (model.initial() == Absent.ABSENT) {
             pieces.allowNoBeginning();
         } else {

@@ -159,7 +159,7 @@ final class Transitions<S> {
     boolean neverFits(int state, int kind) {
         // With many kinds, the state after a call that is far ahead would never be used.
         if (known(state, kind) == 0 && (fewKinds || !leadsTo(state, kind))) {
-            int unused = ask(state, kind);
+            var _ = ask(state, kind);
         }
         return known(state, kind) == NEVER_FITS;
     }

@@ -61,7 +61,7 @@ public final class HistoryMigration {
             return Optional.of("refused-halfway");
         }
         Matcher codes = ERROR_OF_FLOW.matcher(error);
-        boolean unused = codes.lookingAt(); // Every part is optional.
+        var _ = codes.lookingAt(); // Every part is optional.
         if (codes.group("unread") != null) {
             return Optional.of("unexpected-response");
         }

@@ -129,7 +129,7 @@ final class Calls {
         SortedMap<String, Group> byName = new TreeMap<>();
         IdentityHashMap<Call, Group> byShape = new IdentityHashMap<>();
         Function<Call, Group> findGroup =
-                shape -> byName.computeIfAbsent(name.apply(shape), unused -> new Group());
+                shape -> byName.computeIfAbsent(name.apply(shape), _ -> new Group());
         for (int i = first; i < end; i++) {
             byShape.computeIfAbsent(table.shape(operations[i]), findGroup).size++;
         }

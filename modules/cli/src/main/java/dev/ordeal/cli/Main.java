@@ -171,7 +171,7 @@ public final class Main implements BinaryOutput {
         if (arguments.length > 0 && arguments[0].startsWith("--plugins")) {
             try {
                 // They may bring the command.
-                var unused = new CommandLine(new Main()).parseArgs(arguments);
+                var _ = new CommandLine(new Main()).parseArgs(arguments);
             } catch (ParameterException wrong) {
                 // Reported below, where all commands are known.
             }

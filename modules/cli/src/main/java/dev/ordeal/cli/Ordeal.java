@@ -65,7 +65,7 @@ public final class Ordeal {
         }
         try {
             if (Files.isRegularFile(Path.of(file))) {
-                var unused = new YamlSource().named(file);
+                var _ = new YamlSource().named(file);
             }
             return Optional.empty();
         } catch (InvalidSystemException e) {

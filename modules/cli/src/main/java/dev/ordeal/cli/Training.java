@@ -38,7 +38,7 @@ final class Training {
                             "1..1",
                             "--results",
                             results);
-            var unused = LinuxCluster.whyNot();
+            var _ = LinuxCluster.whyNot();
         }
         // Last, because a usual check hides the tested systems from its thread.
         String crowded = writeCrowdedHistory(Path.of(files[0]).resolveSibling("crowded.jsonl"));
@@ -55,7 +55,7 @@ final class Training {
                                 "sequential"),
                         checkOfJepsen(Path.of(files[0]).resolveSibling("jepsen")),
                         run)) {
-            var unused = Ordeal.withoutPicocli(command);
+            var _ = Ordeal.withoutPicocli(command);
         }
     }
 

@@ -98,7 +98,7 @@ public final class RunningSystem implements AutoCloseable {
     /// Carries out operations that must succeed.
     public void done(String node, Operation... operations) throws Exception {
         for (Operation operation : List.of(operations)) {
-            var unused = seen(node, operation);
+            var _ = seen(node, operation);
         }
     }
 

@@ -53,7 +53,7 @@ final class AttachedCommands {
     /// @param isNeedless is asked after a failure whether that does not matter
     void change(String verb, Action action, BooleanSupplier isNeedless) {
         try {
-            var unused =
+            var _ =
                     send(
                             verb,
                             () -> {

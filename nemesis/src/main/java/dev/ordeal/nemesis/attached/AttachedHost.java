@@ -136,7 +136,7 @@ final class AttachedHost extends PublishedHost<String> {
     /// A node that exits right after its start may have no addresses, and is left to the watch like any other node that ends. Its
     /// start is noted all the same. Otherwise the watch would examine its previous life, and blame Ordeal's kill on somebody else.
     private void noteStart(NodeId node) {
-        var unused = life(node);
+        var _ = life(node);
         String startedAt = system.startedAt(node);
         try {
             locate(node);

@@ -34,7 +34,7 @@ public record DesiredState(
                         new TreeSet<>(),
                         new TreeSet<>());
         for (Injection injection : injections) {
-            boolean unused =
+            var _ =
                     switch (injection) {
                         case Injection.Cut(var links) -> desired.cut.addAll(links);
                         case Injection.Killed(var nodes) -> desired.killed.addAll(nodes);

@@ -46,7 +46,7 @@ public final class RunThreads {
     /// Lets the run fail if work that nobody waits for fails. A [ClusterException] is about the nodes, and is left to the next step that
     /// needs them.
     public static void supervise(Scheduler scheduler, CompletableFuture<?> work) {
-        var unused =
+        var _ =
                 work.whenComplete((result, thrown) -> {
                     Throwable cause =
                             thrown instanceof CompletionException ? thrown.getCause() : thrown;

@@ -90,7 +90,7 @@ public final class Watchdog implements AutoCloseable {
         long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
         for (int successes = 0; successes < ROUNDS && System.nanoTime() < deadlineNanos; ) {
             try {
-                var unused = cleanUp.result();
+                var _ = cleanUp.result();
                 successes++;
             } catch (IOException | RuntimeException e) {
                 LockSupport.parkNanos(PAUSE_NANOS);

@@ -202,7 +202,7 @@ final class CommandEngine implements ContainerEngine {
                         container + ":" + directory,
                         file.toString());
         try {
-            var unused = calls.repeating("cp", () -> run("cp", command));
+            var _ = calls.repeating("cp", () -> run("cp", command));
         } finally {
             Files.delete(file);
         }

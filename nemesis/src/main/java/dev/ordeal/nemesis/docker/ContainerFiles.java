@@ -42,7 +42,7 @@ public record ContainerFiles(
 
     public byte[] read(String file) throws IOException {
         try (TarArchiveInputStream tar = open(file)) {
-            var unused = tar.getNextEntry();
+            var _ = tar.getNextEntry();
             return tar.readAllBytes();
         }
     }

@@ -23,7 +23,7 @@ public final class DockerCluster {
     /// Whether the engine that [#create(ClusterSpec, Scheduler)] would use answers within seconds.
     public static boolean doesEngineAnswer() {
         try (DockerJavaLauncher launcher = new DockerJavaLauncher()) {
-            var unused = launcher.connect(note -> {}, PROBE_PATIENCE);
+            var _ = launcher.connect(note -> {}, PROBE_PATIENCE);
             return true;
         } catch (ClusterException e) {
             return false;

@@ -628,7 +628,7 @@ final class DockerHost extends PublishedHost<String> {
     }
 
     private ReadWriteLock pauseLock(NodeId node) {
-        return pauseLocks.computeIfAbsent(node, unused -> new ReentrantReadWriteLock());
+        return pauseLocks.computeIfAbsent(node, _ -> new ReentrantReadWriteLock());
     }
 
     /// A container of the same image, which only waits. The engine gives it an address below those of the nodes.

@@ -72,7 +72,7 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
 
     @Override
     public void makeImage(String name, HelperProgram helper) throws IOException {
-        var unused =
+        var _ =
                 call(() -> {
                     try {
                         return docker.inspectImageCmd(name).exec().getId();

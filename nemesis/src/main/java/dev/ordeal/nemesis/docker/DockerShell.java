@@ -40,7 +40,7 @@ record DockerShell(DockerClient docker, String container, @Nullable Lock startin
                     starting == null
                             ? start(job, limit, printed)
                             : startHolding(starting, job, limit, deadline, printed);
-            var unused = deadline.await(Deadline.completionOf(printed.end));
+            var _ = deadline.await(Deadline.completionOf(printed.end));
             printed.requireOutput();
             Long code = docker.inspectExecCmd(exec).exec().getExitCodeLong();
             boolean isLate = System.nanoTime() - began >= limit.toNanos();

@@ -151,7 +151,7 @@ public final class EngineCalls {
             while (!Deadline.after(reconnectLimit).await(Deadline.completionOf(call))) {
                 Request<?> request = ping;
                 if (request != null) {
-                    var unused = repeating(what, request);
+                    var _ = repeating(what, request);
                 }
                 if (System.nanoTime() - beganNanos > LONG_LIMIT.toNanos()) {
                     throw loseSilent(what, beganNanos);
@@ -188,7 +188,7 @@ public final class EngineCalls {
                     // docker-java reads the rest of the body when it is closed.
                     @Override
                     public void close() throws IOException {
-                        var unused =
+                        var _ =
                                 once(
                                         what,
                                         () -> {
@@ -251,7 +251,7 @@ public final class EngineCalls {
                 && !(hurried.isOver() && isHurried)
                 && (wasLost || loss == null)) {
             try {
-                var unused = Deadline.completionOf(call).await(100, TimeUnit.MILLISECONDS);
+                var _ = Deadline.completionOf(call).await(100, TimeUnit.MILLISECONDS);
             } catch (InterruptedException e) {
                 wasInterrupted = true;
             }

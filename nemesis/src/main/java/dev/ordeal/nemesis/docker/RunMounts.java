@@ -118,7 +118,7 @@ final class RunMounts implements AutoCloseable {
 
     private MountedDirectory newVolume(Path directory) {
         String volume = "ordeal-" + UUID.randomUUID();
-        var unused =
+        var _ =
                 DockerHost.unlessClosing(
                         docker.createVolumeCmd().withName(volume).withLabels(labels)::exec);
         try {

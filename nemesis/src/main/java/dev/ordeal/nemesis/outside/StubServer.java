@@ -81,7 +81,7 @@ public record StubServer(
 
     private void handshake(SSLSocket socket, CallLog.Ends ends) throws IOException {
         socket.setHandshakeApplicationProtocolSelector(
-                (unused, offered) -> offered.contains("http/1.1") ? "http/1.1" : "");
+                (_, offered) -> offered.contains("http/1.1") ? "http/1.1" : "");
         try {
             socket.startHandshake();
         } catch (IOException e) {

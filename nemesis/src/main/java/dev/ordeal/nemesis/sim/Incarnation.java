@@ -318,7 +318,7 @@ final class Incarnation implements Host {
             }
             machine.failsOnFullDisk("an exception", e);
             end();
-            var unused = cluster.start(); // again, as its operator would
+            var _ = cluster.start(); // again, as its operator would
         } catch (InterruptedException e) {
             throw new IllegalStateException("a simulation has nobody who interrupts", e);
         } catch (RuntimeException e) {

@@ -79,7 +79,7 @@ final class Hosts implements AutoCloseable {
     }
 
     static <T> void runInParallel(List<T> items, Consumer<T> work) {
-        var unused =
+        var _ =
                 mapInParallel(
                         items,
                         item -> {

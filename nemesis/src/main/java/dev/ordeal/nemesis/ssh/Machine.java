@@ -47,7 +47,7 @@ final class Machine {
                         hostName,
                         host.directory().toString(),
                         image.map(Path::toString).orElse(""));
-        var unused = channel.awaitOpened();
+        var _ = channel.awaitOpened();
         helper = RemoteHost.talkTo(channel);
         tunnelPort = Integer.parseInt(helper.ask("tunnel " + key));
         probePort = Integer.parseInt(helper.ask("port"));

@@ -55,8 +55,7 @@ record RemoteData(RemoteHost host, Path directory) {
                 if [ -L "$name" ] || { [ -e "$name" ] && [ "$(stat -c %h "$name")" != 1 ]; }; then echo "$2 is a link now"; exit 1; fi
                 cat > "$name"
                 """;
-        var unused =
-                host.runScript(stream -> stream.write(bytes), script, directory.toString(), file);
+        var _ = host.runScript(stream -> stream.write(bytes), script, directory.toString(), file);
     }
 
     private String pathOf(String file) {

@@ -155,7 +155,7 @@ final class RemoteHost implements Shell {
                 connection.open(
                         Frame.Kind.CONNECT, joined + " " + IpAddresses.toHex(ip) + " " + port);
         try {
-            var unused = socket.awaitOpened();
+            var _ = socket.awaitOpened();
             return socket;
         } catch (IOException e) {
             socket.close();
@@ -251,7 +251,7 @@ final class RemoteHost implements Shell {
 
     /// Unpacks a tar archive as the login user, who then owns its files.
     void unpack(Input archive, Path directory) throws IOException {
-        var unused =
+        var _ =
                 runScript(
                         archive,
                         "mkdir -p \"$1\"; tar -xof - -C \"$1\"; cat > /dev/null",
@@ -260,7 +260,7 @@ final class RemoteHost implements Shell {
 
     /// Makes a directory below the run's, and starts a helper that serves it.
     FileServer serve(Path directory) throws IOException {
-        var unused = runScript("mkdir -p \"$1\"", directory.toString());
+        var _ = runScript("mkdir -p \"$1\"", directory.toString());
         return new FileServer(
                 talkTo(spawnHelper(0, NO_NAMESPACES, helper(), "files", directory.toString())),
                 new FileServer.Archives() {

@@ -44,11 +44,11 @@ final class RemoteProgram {
 
     void pause() throws IOException {
         isPaused = true;
-        var unused = askUnlessEnded("pause");
+        var _ = askUnlessEnded("pause");
     }
 
     void resume() throws IOException {
-        var unused = askUnlessEnded("resume");
+        var _ = askUnlessEnded("resume");
         isPaused = false;
     }
 

@@ -185,7 +185,7 @@ final class SshConnection {
         }
         byte[] helper = HelperProgram.of(facts[1]).bytes();
         sendRaw((helper.length + "\n").getBytes(UTF_8), helper);
-        var unused = readGreeting(in);
+        var _ = readGreeting(in);
         List<String> variables = List.of(Frame.read(in).text().split("\0", -1));
         lastHeardNanos = System.nanoTime();
         return new Login(facts[1], Path.of(facts[2]), variables);

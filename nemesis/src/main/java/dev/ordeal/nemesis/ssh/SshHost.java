@@ -252,7 +252,7 @@ final class SshHost extends PublishedHost<RemoteProgram> {
     }
 
     private void control(NodeId node, String verb, Closeable requests) {
-        var unused =
+        var _ =
                 query(
                         node,
                         verb,
@@ -570,7 +570,7 @@ final class SshHost extends PublishedHost<RemoteProgram> {
         }
         try {
             program.sendStopSignal();
-            var unused = program.init.awaitExit(FAREWELL);
+            var _ = program.init.awaitExit(FAREWELL);
             program.kill();
             site.files.follow();
             if (!isHurried) {

@@ -138,7 +138,7 @@ final class TunnelNetwork implements HelperLinks.Topology {
 
     @Override
     public void awaitDelivery(Link link) throws IOException {
-        var unused = flush(machine(link.from()), machine(link.to()));
+        var _ = flush(machine(link.from()), machine(link.to()));
     }
 
     /// Gives the helper of a node the faults that [#links] has for its outgoing links.

@@ -18,7 +18,7 @@ public final class IdlePolling {
         World world = VirtualHost.simulation().world;
         Node tool = Objects.requireNonNull(world.scheduler.acting(), "outside of a step");
         long deadline = world.nanos() + max.toNanos();
-        var unused =
+        var _ =
                 world.after(
                         tool,
                         interval.toNanos(),

@@ -66,7 +66,7 @@ final class ImageMachines implements ContainerHost {
     }
 
     private void recreate(NodeId machine, Container container) {
-        Volumes unused =
+        Volumes _ =
                 Machine.outside(() -> Objects.requireNonNull(files).recreate(machine, container));
     }
 
@@ -106,7 +106,7 @@ final class ImageMachines implements ContainerHost {
     void syncDisks() {
         World world = VirtualHost.simulation().world;
         for (String machine : volumes.keySet()) {
-            var unused =
+            var _ =
                     Machine.outside(() -> {
                         world.net.host(machine).disk.sync();
                         return machine;
@@ -150,8 +150,7 @@ final class ImageMachines implements ContainerHost {
     }
 
     private void emptyTmpfs(NodeId machine) {
-        Volumes unused =
-                Machine.outside(Objects.requireNonNull(volumesOf(machine.name()))::emptyTmpfs);
+        Volumes _ = Machine.outside(Objects.requireNonNull(volumesOf(machine.name()))::emptyTmpfs);
     }
 
     /// Its log is beside the directories of the nodes.

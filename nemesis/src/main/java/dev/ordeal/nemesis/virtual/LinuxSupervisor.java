@@ -57,7 +57,7 @@ final class LinuxSupervisor implements Supervisor {
             }
         }
         for (Timing.Branch branch : timing.branches()) {
-            var unused =
+            var _ =
                     world.after(
                             branch.atNanos() - world.nanos(), () -> world.reseed(branch.seed()));
         }

@@ -70,7 +70,7 @@ public record NodeVisit(long atNanos, String node, List<String> command) {
                     Machine.outside(() ->
                             JSON.readValue(directory.resolve(REQUEST).toFile(), NodeVisit.class));
             World world = VirtualHost.simulation().world;
-            var unused =
+            var _ =
                     world.after(
                             Math.max(0, visit.atNanos - world.nanos()),
                             () -> runner.after(0, () -> visit.carryOut(host, directory)));
@@ -82,7 +82,7 @@ public record NodeVisit(long atNanos, String node, List<String> command) {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         Answer answer =
                 ClusterException.attempt("run " + command.getFirst(), () -> look(host, output));
-        var unused =
+        var _ =
                 Machine.outside(() -> {
                     Files.write(output(directory), output.toByteArray());
                     Files.move(

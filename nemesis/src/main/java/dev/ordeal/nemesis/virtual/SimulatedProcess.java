@@ -1,7 +1,6 @@
 package dev.ordeal.nemesis.virtual;
 
 import dev.ordeal.virtual.world.Node;
-import dev.ordeal.virtual.world.Timers;
 import dev.ordeal.virtual.world.World;
 import java.io.File;
 import java.io.InputStream;
@@ -21,7 +20,7 @@ abstract class SimulatedProcess extends Process {
 
     /// Lets the parent take what the program prints. The program's machine has other files.
     final void inParent(Runnable task) {
-        Timers.Timer unused = world.after(parent, 0, task);
+        var _ = world.after(parent, 0, task);
     }
 
     /// Takes the lines of its standard error.

@@ -340,7 +340,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
 
     @Override
     public void runOutside(Runnable task) {
-        boolean unused = Machine.outside(Executors.callable(task, true));
+        var _ = Machine.outside(Executors.callable(task, true));
     }
 
     /// The simulation does to every connection what it was told, so this asks what that was, and takes as long.
@@ -373,7 +373,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
     private void writeDiskLog(NodeId node) {
         DiskLog log = machine(node).disk.log;
         Path file = directory(node).resolve("disk.jsonl").toAbsolutePath();
-        Path unused =
+        Path _ =
                 Machine.outside(() -> {
                     log.write(file);
                     return file;
@@ -383,7 +383,7 @@ abstract class VirtualHost extends PublishedHost<Program> {
     private void writeMessages() {
         Traffic traffic = simulation().world.net.traffic;
         Path file = spec.directory().resolve(MESSAGES).toAbsolutePath();
-        Path unused =
+        Path _ =
                 Machine.outside(() -> {
                     traffic.write(file);
                     traffic.writeRequests(file.resolveSibling(REQUESTS));

@@ -15,7 +15,7 @@ final class RunThreadsTest {
     @Test
     void anErrorInAThreadThatAWorkerStartedFailsTheRun() {
         try (Workers workers = new Workers(loop)) {
-            var unused =
+            var _ =
                     workers.change(
                             () -> RunThreads.virtual("watch").start(RunThreadsTest::overflow));
             assertThatThrownBy(loop::run)

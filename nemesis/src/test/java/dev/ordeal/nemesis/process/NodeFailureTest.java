@@ -539,7 +539,7 @@ class NodeFailureTest {
     private void await(LiveCluster cluster, BooleanSupplier holds) {
         while (!holds.getAsBoolean()) {
             CompletableFuture<Void> later = new CompletableFuture<>();
-            var unused = loop.after(10_000_000, () -> later.complete(null));
+            var _ = loop.after(10_000_000, () -> later.complete(null));
             loop.runUntil(later);
             loop.runUntil(cluster.lookAtNodes());
         }

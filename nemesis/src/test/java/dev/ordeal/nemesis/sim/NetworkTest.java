@@ -62,7 +62,7 @@ final class NetworkTest {
 
     private void pass(long nanos) {
         CompletableFuture<Void> over = new CompletableFuture<>();
-        var unused = time.after(nanos, () -> over.complete(null));
+        var _ = time.after(nanos, () -> over.complete(null));
         time.runUntil(over);
     }
 }

@@ -26,7 +26,7 @@ class VirtualTimeTest {
         long delay = random.nextInt(4) * STEP_NANOS;
         long at = time.nanos() + delay;
         int number = given++;
-        var unused =
+        var _ =
                 time.after(
                         delay,
                         () -> {
@@ -44,7 +44,7 @@ class VirtualTimeTest {
             give(5);
         }
         CompletableFuture<Void> end = new CompletableFuture<>();
-        var unused = time.after(1_000 * STEP_NANOS, () -> end.complete(null));
+        var _ = time.after(1_000 * STEP_NANOS, () -> end.complete(null));
 
         time.runUntil(end);
 
@@ -61,7 +61,7 @@ class VirtualTimeTest {
         for (long delay : new long[] {0, 1, 2}) {
             calledOff.add(time.after(delay, () -> ran.add(new Ran(time.nanos(), 0))));
         }
-        var unused = time.after(3, () -> end.complete(null));
+        var _ = time.after(3, () -> end.complete(null));
 
         calledOff.forEach(Cancellable::cancel);
         time.runUntil(end);
@@ -81,7 +81,7 @@ class VirtualTimeTest {
             }
         }
         CompletableFuture<Void> end = new CompletableFuture<>();
-        var unused = time.after(1_000 * STEP_NANOS, () -> end.complete(null));
+        var _ = time.after(1_000 * STEP_NANOS, () -> end.complete(null));
 
         time.runUntil(end);
         waiting.getFirst().cancellable.cancel(); // it has run: this changes nothing

@@ -44,6 +44,6 @@ public sealed interface AdminRequest {
     }
 
     private static void check(String member) {
-        var unused = new Membership(List.of(new NodeId(member)));
+        var _ = new Membership(List.of(new NodeId(member)));
     }
 }

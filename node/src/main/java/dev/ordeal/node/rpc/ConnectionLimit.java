@@ -61,7 +61,7 @@ final class ConnectionLimit extends ChannelInboundHandlerAdapter implements Serv
         synchronized (this) {
             withoutCalls.put(client, connection);
         }
-        var unused = connection.closeFuture().addListener(end -> forget(client, connection));
+        var _ = connection.closeFuture().addListener(end -> forget(client, connection));
         listener.fireChannelRead(accepted);
     }
 
@@ -98,7 +98,7 @@ final class ConnectionLimit extends ChannelInboundHandlerAdapter implements Serv
     private static void close(Channel connection) {
         @Nullable ChannelHandlerContext first = connection.pipeline().firstContext();
         if (first != null) {
-            var unused = first.close();
+            var _ = first.close();
         }
     }
 

@@ -53,7 +53,7 @@ final class Gossiper implements AutoCloseable {
 
     /// Starts the thread.
     void start() {
-        var unused =
+        var _ =
                 thread.scheduleAtFixedRate(
                         this::poll, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
     }

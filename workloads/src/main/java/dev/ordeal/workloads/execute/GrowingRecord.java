@@ -22,7 +22,7 @@ final class GrowingRecord implements AutoCloseable {
     GrowingRecord(Path source, Path target, Runnable report) {
         this.source = source;
         this.target = target;
-        var unused =
+        var _ =
                 timer.scheduleWithFixedDelay(
                         () -> {
                             update();

@@ -99,7 +99,7 @@ final class InsideRun {
         if (nodes.sleepsWhenIdle()) {
             IdlePolling.afterProgress(Duration.ofNanos(PROGRESS_NANOS), () -> loop.after(0, next));
         } else {
-            var unused = loop.after(PROGRESS_NANOS, next);
+            var _ = loop.after(PROGRESS_NANOS, next);
         }
     }
 
@@ -119,7 +119,7 @@ final class InsideRun {
             }
             Runner runner = new Runner(scenario, nodes, history, 0);
             NodeVisit.planIfAsked(nodes, loop);
-            var unused = loop.after(0, () -> tellProgress(loop, runner, nodes));
+            var _ = loop.after(0, () -> tellProgress(loop, runner, nodes));
             try {
                 loop.runUntil(runner.start());
                 loop.runUntil(runner.run());

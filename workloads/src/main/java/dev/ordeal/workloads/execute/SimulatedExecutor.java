@@ -116,7 +116,7 @@ public record SimulatedExecutor(Cancellation cancellation) implements Executor {
         List<Delivery> deliveries = new ArrayList<>();
         try (SimulatedCluster cluster =
                 Simulation.cluster(scenario, IN_MEMORY, time, false, deliveries::add)) {
-            var unused = carryOut(scenario, cluster, time, new HistoryInMemory());
+            var _ = carryOut(scenario, cluster, time, new HistoryInMemory());
         }
         return deliveries;
     }

@@ -341,7 +341,7 @@ final class SimulatedJvm implements AutoCloseable {
     /// @return whether the run had begun to record
     boolean cut(RunDirectory directory) {
         kill();
-        int unused = exitCode();
+        var _ = exitCode();
         Path run = folder.path().resolve(InsideRun.FOLDER);
         try {
             boolean isRecorded = Files.exists(run.resolve(InsideRun.HISTORY));
@@ -452,7 +452,7 @@ final class SimulatedJvm implements AutoCloseable {
     /// Returns whether it was killed.
     boolean awaitExitIfKilled() {
         if (isKilled) {
-            int unused = exitCode();
+            var _ = exitCode();
         }
         return isKilled;
     }
@@ -469,7 +469,7 @@ final class SimulatedJvm implements AutoCloseable {
     @Override
     public void close() {
         kill();
-        int unused = exitCode();
+        var _ = exitCode();
         folder.close();
         RUNNING.remove(this);
     }

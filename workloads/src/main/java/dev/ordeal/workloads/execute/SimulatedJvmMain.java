@@ -101,7 +101,7 @@ final class SimulatedJvmMain {
             }
             long debuggedAt = Long.parseLong(request[3]);
             if (debuggedAt >= 0) {
-                var unused =
+                var _ =
                         simulation.world.after(
                                 debuggedAt,
                                 () -> {

@@ -97,7 +97,7 @@ public final class TrialRun {
         Cancellation.Registration stop = cancellation.onCancel(jvm::kill);
         try (jvm;
                 stop) {
-            var unused = jvm.attempt(plan);
+            var _ = jvm.attempt(plan);
             Folders.move(jvm.lastTry().nodes(), nodes);
             RecordedSecrets.register(nodes);
             Files.copy(

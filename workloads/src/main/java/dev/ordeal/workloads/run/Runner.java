@@ -267,7 +267,7 @@ public final class Runner {
         }
         stop.endLoadEarly(LoadEnded.INTERRUPTED);
         long limit = recorder.phase() == RunPhase.START ? 0 : AFTER_INTERRUPT_NANOS;
-        var unused = scheduler.after(limit, stop::cutShort);
+        var _ = scheduler.after(limit, stop::cutShort);
     }
 
     /// Records a violation that was seen during the load, and ends the load, unless it is already over.
@@ -287,7 +287,7 @@ public final class Runner {
         }
         recorder.add(now -> incident.shiftedBy(now - scheduler.nanos()).toEvent(now));
         if (incident.kind().endsRun()) {
-            var unused =
+            var _ =
                     stop.cutShortBecauseOf(
                             new ClusterException.EnvironmentFailed(incident.sentence()));
         }

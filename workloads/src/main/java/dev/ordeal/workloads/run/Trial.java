@@ -285,7 +285,7 @@ public final class Trial {
 
     private void sleep(Duration time) {
         CompletableFuture<Void> over = new CompletableFuture<>();
-        var unused = loop.after(time.toNanos(), () -> over.complete(null));
+        var _ = loop.after(time.toNanos(), () -> over.complete(null));
         loop.runUntil(over);
     }
 }

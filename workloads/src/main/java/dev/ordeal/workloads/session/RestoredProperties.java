@@ -31,7 +31,7 @@ public final class RestoredProperties {
         typed = new TreeMap<>(properties);
         typed.forEach(System::setProperty);
         // The output must mask the secrets.
-        var unused = TestProperties.of(typed, JavaTest.projectDirectory());
+        var _ = TestProperties.of(typed, JavaTest.projectDirectory());
     }
 
     /// Returns the properties that the user has typed.
@@ -75,7 +75,7 @@ public final class RestoredProperties {
         }
         values.forEach(System.getProperties()::putIfAbsent);
         // The output must mask the secrets.
-        var unused = readCurrent(properties);
+        var _ = readCurrent(properties);
     }
 
     /// Returns the properties with which a test runs: those that were restored, or else those of its build.

@@ -253,7 +253,7 @@ public record UserChecks(
             checks.after(findings).writeTo(directory);
             return findings;
         } finally {
-            boolean unused = file.toFile().delete();
+            var _ = file.toFile().delete();
         }
     }
 }

@@ -447,7 +447,7 @@ final class RaftNode implements SimulatedNode {
         }
         Completion outcome = predict(operation);
         CompletableFuture<Object> answer = new CompletableFuture<>();
-        var unused = answer.thenAccept(client);
+        var _ = answer.thenAccept(client);
         if (leads() && (delayNanos > 0 || taken.request().changes())) {
             lead(operation, answer::complete);
         }

@@ -59,7 +59,7 @@ final class InterruptTest {
             Runner runner = new Runner(scenario, cluster, history, 0);
             time.runUntil(runner.start());
             long at = time.nanos() + 10 * SECOND;
-            var unused =
+            var _ =
                     time.after(
                             10 * SECOND,
                             () -> {
@@ -96,7 +96,7 @@ final class InterruptTest {
         Scenario scenario = Scenario.of(SPEC, Simulation.calm(SPEC));
         try (Cluster cluster = Simulation.cluster(scenario, folder, time)) {
             Runner runner = new Runner(scenario, cluster, history, 0);
-            var unused = time.after(0, runner::interrupt);
+            var _ = time.after(0, runner::interrupt);
             time.runUntil(runner.start());
             time.runUntil(runner.run());
             runner.close();
@@ -129,13 +129,13 @@ final class InterruptTest {
         if (runner.progress().phase().compareTo(RunPhase.LOAD) > 0) {
             runner.interrupt();
         } else {
-            var unused = time.after(SECOND / 10_000, () -> interruptAfterLoad(runner));
+            var _ = time.after(SECOND / 10_000, () -> interruptAfterLoad(runner));
         }
     }
 
     @Test
     void anInterruptedRunIsUndecided() {
-        long unused = interrupt(false);
+        var _ = interrupt(false);
         RunRecord run =
                 new RunRecord(
                         history.history(),

@@ -215,7 +215,7 @@ final class ExpectedRows {
         }
         List<JsonNode> rows = lookup.rowsIn(answer);
         if (rows.isEmpty()) {
-            boolean unused = inspection.requireWhole(answer);
+            var _ = inspection.requireWhole(answer);
             return;
         }
         inspection.wrong(
@@ -236,7 +236,7 @@ final class ExpectedRows {
         List<JsonNode> ofFirst = inspection.rowsOf(copy.first);
         List<JsonNode> ofSecond = copy.second.rowsIn(answer);
         if (copy.first.identity().equals(copy.second.identity())) {
-            boolean unused = inspection.requireWhole(answer);
+            var _ = inspection.requireWhole(answer);
             ofFirst = withValuesOf(copy.first, copy.different, ofFirst);
             ofSecond = withValuesOf(copy.second, copy.different, ofSecond);
         } else if (ofSecond.isEmpty() && inspection.requireWhole(answer) && copy.needsARow) {

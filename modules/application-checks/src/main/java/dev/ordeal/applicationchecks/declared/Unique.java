@@ -61,7 +61,7 @@ public record Unique(List<String> pointers, String resultsOf, int afterStep) imp
     }
 
     private List<Seen> read(Inspection.Answer answer, Inspection inspection) {
-        boolean unused = inspection.requireWhole(answer); // A duplicate counts on any page.
+        var _ = inspection.requireWhole(answer); // A duplicate counts on any page.
         if (pointers.contains("") && answer.rows().size() == 1) {
             answer.rows().getFirst().properties().stream()
                     .filter(field -> field.getValue().isArray() && field.getValue().size() > 1)

@@ -228,7 +228,7 @@ final class KeyHistoryReader {
         /// It only serves a note, so it may be incomplete.
         private void addRoundBeforeRetry(List<Operation> reads) {
             if (!reads.isEmpty()) {
-                var unused = addRound(reads, reads.getFirst().invokedNanos());
+                var _ = addRound(reads, reads.getFirst().invokedNanos());
                 reads.clear();
             }
         }

@@ -152,7 +152,7 @@ public final class BoardCommand implements Callable<Integer>, BugSearch.Command 
         try (ExecutorService threads = Executors.newFixedThreadPool(parallel)) {
             var done = new ExecutorCompletionService<Result>(threads);
             for (String bug : searches.bugs()) {
-                var unused = done.submit(() -> searches.search(bug, budget, quiet));
+                var _ = done.submit(() -> searches.search(bug, budget, quiet));
             }
             while (now.size() < searches.bugs().size()) {
                 now.add(done.take().get());

@@ -194,8 +194,7 @@ public final class NodeBench implements Callable<Integer> {
                         return CompletableFuture.completedFuture(null);
                     }
                     CompletableFuture<Void> later = new CompletableFuture<>();
-                    var unused =
-                            cluster.scheduler().after(100_000_000L, () -> later.complete(null));
+                    var _ = cluster.scheduler().after(100_000_000L, () -> later.complete(null));
                     return later.thenCompose(now -> leader(cluster));
                 });
     }

@@ -138,7 +138,7 @@ public final class MachineCheck {
     private void ports() {
         String problem = "";
         try {
-            var unused = FreePorts.take(PORTS);
+            var _ = FreePorts.take(PORTS);
         } catch (ClusterException e) {
             problem = String.valueOf(e.getMessage());
         }

@@ -33,7 +33,7 @@ final class Backoff {
         CountDownLatch cancelled = new CountDownLatch(1);
         Cancellation.Registration wake = cancellation.onCancel(cancelled::countDown);
         try (wake) {
-            var unused = cancelled.await(pause.toNanos(), TimeUnit.NANOSECONDS);
+            var _ = cancelled.await(pause.toNanos(), TimeUnit.NANOSECONDS);
         }
     }
 }

@@ -124,7 +124,7 @@ record Campaign(
                         throw new IllegalStateException("the tests of " + name + " are not listed");
                 case PLANS -> requirePlans();
                 case SCOREBOARD, BOARD -> {
-                    BugSearch unused = search(Path.of(""), ordeal.getOut());
+                    var _ = search(Path.of(""), ordeal.getOut());
                 }
             }
         } catch (PicocliException | IllegalArgumentException | RecordException | RunException e) {

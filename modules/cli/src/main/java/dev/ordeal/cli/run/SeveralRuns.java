@@ -154,7 +154,7 @@ final class SeveralRuns implements Search.Listener<Run> {
     private void listRuns() {
         long began = System.nanoTime();
         try {
-            List<Run> unused = new ResultsSite(how.results()).refresh(Set.of());
+            var _ = new ResultsSite(how.results()).refresh(Set.of());
         } catch (RecordException e) {
             messages.println("the page of all runs is out of date: " + e.getMessage());
         }

@@ -41,7 +41,7 @@ public final class StoredTests {
                 kept.ifPresent(RestoredProperties::restore);
                 ownTest.ifPresent(StoredTests::restore);
                 // This call fails with the cause if the plugins lack a part of the class path.
-                var unused = Choices.system(system);
+                var _ = Choices.system(system);
             }
             if (ownTest.isEmpty()) {
                 origin.map(RunOrigin::test).ifPresent(StoredTests::requireProperties);

@@ -25,7 +25,7 @@ public final class HostsOption {
             return;
         }
         try {
-            var unused = SshTarget.parseAll(typed);
+            var _ = SshTarget.parseAll(typed);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(command.commandLine(), "--hosts: " + e.getMessage(), e);
         }
@@ -49,7 +49,7 @@ public final class HostsOption {
     /// Checks that there are hosts, if this kind of cluster needs them.
     public static void requireIfNeeded(ClusterKind kind) {
         if (kind == ClusterKind.SSH) {
-            var unused = WrongArgument.ifRefused(SshTarget::requireConfigured);
+            var _ = WrongArgument.ifRefused(SshTarget::requireConfigured);
         }
     }
 }

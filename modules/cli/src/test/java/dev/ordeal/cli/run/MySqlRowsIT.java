@@ -42,7 +42,7 @@ final class MySqlRowsIT {
         String command =
                 "%s --initialize-insecure --datadir=%s/data --init-file=%s"
                         .formatted(START, directory, schema);
-        var unused = Commands.run(List.of("sh", "-c", command), directory);
+        var _ = Commands.run(List.of("sh", "-c", command), directory);
     }
 
     private DescribedService drive(String mode) throws IOException {

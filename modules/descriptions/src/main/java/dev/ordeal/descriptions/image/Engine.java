@@ -35,8 +35,7 @@ record Engine(String program, ImageCache cache) {
 
     private boolean answers() {
         try {
-            String unused =
-                    Commands.run(List.of(program, "version"), Path.of("/"), Duration.ofSeconds(20));
+            var _ = Commands.run(List.of(program, "version"), Path.of("/"), Duration.ofSeconds(20));
             return true;
         } catch (IOException e) {
             return false;
@@ -68,7 +67,7 @@ record Engine(String program, ImageCache cache) {
         notes.accept("unpacking the image of " + source.service() + ", once");
         try (ImageCache.Scratch scratch = cache.scratch()) {
             Path tar = scratch.path().resolve("image.tar");
-            String unused = run(List.of("save", "-o", tar.toString(), inEngine));
+            var _ = run(List.of("save", "-o", tar.toString(), inEngine));
             String id = SavedImages.read(tar, cache).getFirst().id();
             cache.remember(inEngine, id);
             return id;
@@ -80,7 +79,7 @@ record Engine(String program, ImageCache cache) {
             return id(name);
         } catch (Commands.Failed missing) {
             notes.accept("pulling " + name);
-            String unused = run(List.of("pull", "-q", "--", name));
+            var _ = run(List.of("pull", "-q", "--", name));
             return id(name);
         }
     }
@@ -146,7 +145,7 @@ record Engine(String program, ImageCache cache) {
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             if (!isDocker() || !BuildKit.build(engineId(), words.subList(1, words.size()))) {
-                String unused = run(words);
+                var _ = run(words);
             }
         } finally {
             try {

@@ -96,7 +96,7 @@ final class BindMounts {
                         .toList();
         for (Bind bind : Stream.concat(files.stream(), directories.stream()).toList()) {
             if (bind.isFile()) {
-                var unused = measure(bind);
+                var _ = measure(bind);
             } else if (rootOf(bind).equals(bind.source) && !roots.containsKey(bind.source)) {
                 roots.put(bind.source, measure(bind));
             }
@@ -128,7 +128,7 @@ final class BindMounts {
                                                         directory.resolve(
                                                                 ProjectModel.unescaped(source))));
                                 if (!mount.isBind()) {
-                                    var unused = bind.replace("bind", source);
+                                    var _ = bind.replace("bind", source);
                                 }
                                 binds.add(bind);
                             }

@@ -35,7 +35,7 @@ public final class DockerCommand {
 
     static boolean hasImage(String name) {
         try {
-            var unused = run("image", "inspect", "--format", "{{.Id}}", "--", name);
+            var _ = run("image", "inspect", "--format", "{{.Id}}", "--", name);
             return true;
         } catch (IOException e) {
             return false;

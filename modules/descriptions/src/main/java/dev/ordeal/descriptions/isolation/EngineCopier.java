@@ -86,7 +86,7 @@ final class EngineCopier {
     private String container(String name, List<String> mounts) throws IOException {
         List<String> arguments = new ArrayList<>(mounts.stream().map("--mount="::concat).toList());
         arguments.addAll(List.of("--network=none", "--name=" + name, emptyImage(), "none"));
-        var unused = DockerCommand.run(labelled(List.of("create"), arguments));
+        var _ = DockerCommand.run(labelled(List.of("create"), arguments));
         return name;
     }
 
@@ -103,7 +103,7 @@ final class EngineCopier {
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(errors))
                         .start();
         // A read from a process has no deadline of its own, but ends when the process does.
-        var unused =
+        var _ =
                 writer.onExit()
                         .orTimeout(STREAM_LIMIT.toSeconds(), TimeUnit.SECONDS)
                         .exceptionally(late -> {
@@ -155,7 +155,7 @@ final class EngineCopier {
             Path tar =
                     Files.write(
                             resources.directory().resolve("empty.tar"), new byte[EMPTY_TAR_BYTES]);
-            var unused =
+            var _ =
                     DockerCommand.run(
                             "import",
                             "--change",

@@ -78,7 +78,7 @@ public final class EngineProject {
 
     private static List<String> composeCommand() throws IOException {
         try {
-            var unused = DockerCommand.run("compose", "version");
+            var _ = DockerCommand.run("compose", "version");
             return List.of("docker", "compose");
         } catch (IOException e) {
             if (Commands.installed("docker-compose").isEmpty()) {
@@ -146,7 +146,7 @@ public final class EngineProject {
         mounts.copy(new EngineCopier(resources), resources.labels());
         Files.writeString(resources.composeFile(), project.root().toPrettyString());
         try {
-            var unused =
+            var _ =
                     Commands.run(
                             compose(List.of(resources.composeFile()), "up", "-d", "--build"),
                             directory,

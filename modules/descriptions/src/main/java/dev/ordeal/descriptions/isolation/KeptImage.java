@@ -42,6 +42,6 @@ public record KeptImage(String name, String size) {
 
     /// Removes it, unless a container uses it.
     public void remove() throws IOException {
-        var unused = DockerCommand.run("rmi", name);
+        var _ = DockerCommand.run("rmi", name);
     }
 }

@@ -79,7 +79,7 @@ public record ProjectResources(String name) {
     public void remove() throws IOException {
         for (List<String> kind : KINDS) {
             List<String> ids = list(kind.getFirst(), "label=%s=%s".formatted(LABEL, name), "-q");
-            var unused = DockerCommand.forAll(ids, kind.getLast().split(" "));
+            var _ = DockerCommand.forAll(ids, kind.getLast().split(" "));
         }
         Fetched.delete(directory());
     }

@@ -48,7 +48,7 @@ record StepSender(
                             variables,
                             copy);
         } catch (ConnectException e) {
-            var unused = log.sent(number, 1);
+            var _ = log.sent(number, 1);
             copies = List.of(Reply.of(e));
         }
         Reply deciding = Reply.deciding(copies);

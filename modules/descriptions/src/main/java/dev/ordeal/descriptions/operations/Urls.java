@@ -62,7 +62,7 @@ final class Urls {
     /// @param base the path and query of the request
     static Resolved resolve(String base, String reference) {
         Matcher parts = REFERENCE.matcher(reference.strip());
-        boolean unused = parts.matches(); // Every part is optional.
+        var _ = parts.matches(); // Every part is optional.
         String authority = Objects.requireNonNullElse(parts.group(2), "");
         String path = parts.group(3);
         String query = Objects.requireNonNullElse(parts.group(4), "");

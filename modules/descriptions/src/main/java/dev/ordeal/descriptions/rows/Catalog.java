@@ -269,8 +269,7 @@ record Catalog(Connection connection, Driver driver) {
             String name = sequences.get(i).getFirst();
             try {
                 if (driver == Driver.POSTGRESQL) {
-                    var unused =
-                            query("select setval(?::regclass, %s, false)".formatted(first), name);
+                    var _ = query("select setval(?::regclass, %s, false)".formatted(first), name);
                 } else {
                     execute("alter table %s auto_increment = %s".formatted(name, first));
                 }

@@ -181,11 +181,11 @@ class AttachedSystem extends YamlSystem implements Attached, InContainers {
                         "to", link.to().name(),
                         "from_container", nodes.container(link.from()),
                         "to_container", nodes.container(link.to()));
-        var unused = nodes.run(verb, values);
+        var _ = nodes.run(verb, values);
     }
 
     private void bring(NodeId node, String verb, State to) throws IOException {
-        var unused = run(verb, node);
+        var _ = run(verb, node);
         done.put(node, to);
     }
 

@@ -260,7 +260,7 @@ final class CheckReader {
 
     private String condition(Section where, String pointer, Set<String> values) {
         String text = where.text(pointer);
-        String unused = pointer(where, pointer, pointer);
+        var _ = pointer(where, pointer, pointer);
         for (String used : Variables.namesIn(text)) {
             if (!check.has(EACH)) {
                 where.problem(pointer, "\"where\" can use placeholders only in an \"each\" check");

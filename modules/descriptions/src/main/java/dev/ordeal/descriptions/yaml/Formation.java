@@ -163,7 +163,7 @@ final class Formation {
         String failure =
                 node + (isFirst ? " did not bootstrap the cluster" : " did not join the cluster");
         for (FormationStep step : part.steps) {
-            var unused =
+            var _ =
                     cluster.await(
                             failure,
                             () -> {

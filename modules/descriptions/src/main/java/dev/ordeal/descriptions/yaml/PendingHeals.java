@@ -50,7 +50,7 @@ public final class PendingHeals {
 
     private static boolean succeeds(List<String> command, Path directory) {
         try {
-            var unused = Commands.run(command, directory, LIMIT);
+            var _ = Commands.run(command, directory, LIMIT);
             return true;
         } catch (IOException e) {
             return false;

@@ -123,7 +123,7 @@ final class ServiceReader {
 
     static boolean isGlob(String pattern) {
         try {
-            var unused = FileSystems.getDefault().getPathMatcher("glob:" + pattern);
+            var _ = FileSystems.getDefault().getPathMatcher("glob:" + pattern);
             return true;
         } catch (PatternSyntaxException e) {
             return false;

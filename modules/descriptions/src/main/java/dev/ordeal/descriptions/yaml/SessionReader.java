@@ -101,7 +101,7 @@ final class SessionReader {
             expired = typed;
         }
         sendsCookies = http.flag("cookies").orElse(true);
-        var unused = http.section("tls"); // TlsSection reads it.
+        var _ = http.section("tls"); // TlsSection reads it.
         http.nothingElse();
     }
 

@@ -49,7 +49,7 @@ record StepText(String text, Path here, List<String> ports) {
     /// @throws IllegalArgumentException that explains the problem
     void check(Collection<String> keptNames) {
         try {
-            var unused =
+            var _ =
                     toTemplate(placeholder -> {
                         String[] words = placeholder.split(":", 2);
                         Role role = ROLES.get(words[0]);

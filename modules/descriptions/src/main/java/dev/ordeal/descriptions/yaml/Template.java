@@ -50,7 +50,7 @@ final class Template {
         this.ports = ports;
         this.ofPorts =
                 forLeader ? List.of("listen", "address", "leader") : List.of("listen", "address");
-        var unused = replace(text, this::checked);
+        var _ = replace(text, this::checked);
     }
 
     /// A template from the value of a key, which gets the problem if there is one.
@@ -136,7 +136,7 @@ final class Template {
     /// The placeholders without those that are only about other nodes.
     private List<String> aboutTheNode(String format) {
         List<String> found = new ArrayList<>();
-        var unused =
+        var _ =
                 replace(
                         format,
                         typed -> {

@@ -48,7 +48,7 @@ final class Tests {
         this.here = here;
         this.taken = taken;
         templates = templates(tests);
-        var unused = tests.optionalText("service"); // ComposedServices reads it.
+        var _ = tests.optionalText("service"); // ComposedServices reads it.
         List<OwnLoad.Kind> first = kinds(tests, "first");
         List<OwnLoad.Kind> repeated =
                 templates == null

@@ -53,7 +53,7 @@ final class YamlFile implements ComposeFile.Yaml {
         }
         wrong.add(key);
         int line = line(where.getStartMark());
-        problems.computeIfAbsent(line, unused -> new ArrayList<>())
+        problems.computeIfAbsent(line, _ -> new ArrayList<>())
                 .add("%s:%s: %s".formatted(file, line, problem));
     }
 

@@ -200,7 +200,7 @@ class YamlSystem extends DescribedSystem
         }
         if (description.leaders != null) {
             try {
-                var unused = status(node, timeout);
+                var _ = status(node, timeout);
             } catch (IOException e) {
                 // It may not know yet who leads.
             }
@@ -365,7 +365,7 @@ class YamlSystem extends DescribedSystem
 
     @Override
     public void doChore(String name, Placement node, Duration timeout) throws IOException {
-        String unused = doChoreWithOutput(name, node, timeout);
+        var _ = doChoreWithOutput(name, node, timeout);
     }
 
     @Override

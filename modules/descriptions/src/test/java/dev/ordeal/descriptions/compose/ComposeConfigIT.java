@@ -37,7 +37,7 @@ final class ComposeConfigIT {
                                 ? List.of(STANDALONE.toString())
                                 : List.of("docker", "compose"));
         command.addAll(List.of("config", "--output", "flat.yaml"));
-        String unused = Commands.run(command, folder);
+        var _ = Commands.run(command, folder);
 
         assertThat(read(ProjectFiles.around(folder.resolve("compose.yaml"), Map.of())))
                 .containsOnlyKeys(services)

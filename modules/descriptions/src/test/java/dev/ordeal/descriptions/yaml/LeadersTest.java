@@ -333,7 +333,7 @@ final class LeadersTest {
                                 new Address("n2.inside", 1),
                                 "peer",
                                 new Address("n2.inside", 2)));
-        var unused =
+        var _ =
                 system.launch(
                         new Placement(
                                 n2.id(),

@@ -21,7 +21,7 @@ record ClassArchive(List<String> java) implements Fetched.Source {
 
     /// Makes the archive for commands that have the same class path.
     public static void main(String[] arguments) {
-        var unused = OrdealRaft.correct().archiveOptions();
+        var _ = OrdealRaft.correct().archiveOptions();
     }
 
     /// The options with which a JVM uses the archive; none if it cannot be made.
@@ -57,6 +57,6 @@ record ClassArchive(List<String> java) implements Fetched.Source {
                         "-XX:ArchiveClassesAtExit=" + FILE,
                         "dev.ordeal.node.server.TrainingRun",
                         "data"));
-        String unused = Commands.run(command, folder, Duration.ofMinutes(2));
+        var _ = Commands.run(command, folder, Duration.ofMinutes(2));
     }
 }

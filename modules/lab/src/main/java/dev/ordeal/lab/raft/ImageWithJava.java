@@ -60,7 +60,7 @@ record ImageWithJava(Path image) implements Fetched.Source {
                         "--output",
                         "linked");
         try {
-            String unused = Commands.run(jlink, folder);
+            var _ = Commands.run(jlink, folder);
             Files.move(folder.resolve("linked"), folder.resolve("runtime"));
         } catch (IOException e) {
             // A JRE has no jlink, and some JDKs lack the modules for it.

@@ -45,7 +45,7 @@ record RevisionBuild(Path checkout) {
                                     "package")
                             .redirectErrorStream(true);
             maven.environment().put("JAVA_HOME", System.getProperty("java.home"));
-            String unused = Commands.run(maven, checkout, Duration.ofMinutes(30));
+            var _ = Commands.run(maven, checkout, Duration.ofMinutes(30));
             Files.move(checkout.resolve("node/target/image"), image());
         }
     }

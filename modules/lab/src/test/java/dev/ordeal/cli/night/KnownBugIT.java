@@ -37,7 +37,7 @@ final class KnownBugIT {
     @Test
     void aKnownLocalReadHidesNoMissingFsyncEvenWithoutTimeToShrink() throws Exception {
         for (String program : List.of("server", "client")) {
-            var unused =
+            var _ =
                     Commands.run(
                             List.of(
                                     "cc",

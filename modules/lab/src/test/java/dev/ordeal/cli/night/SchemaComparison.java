@@ -64,7 +64,7 @@ final class SchemaComparison {
         }
         JsonNode properties = type.path("properties");
         acceptedKeys
-                .computeIfAbsent(properties, unused -> new TreeSet<>())
+                .computeIfAbsent(properties, _ -> new TreeSet<>())
                 .addAll(listed(KEYS, errorsWithMistake(sample, map, MISTAKE)));
         for (String key : map.propertyStream().map(Map.Entry::getKey).toList()) {
             JsonNode property =

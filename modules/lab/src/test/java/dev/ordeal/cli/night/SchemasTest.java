@@ -82,7 +82,7 @@ final class SchemasTest {
     private String errors(JsonNode document, Function<Path, ?> reader) {
         try {
             Path file = Files.createTempFile(folder, "sample", ".yaml");
-            var unused = reader.apply(Files.writeString(file, document.toPrettyString()));
+            var _ = reader.apply(Files.writeString(file, document.toPrettyString()));
             return "";
         } catch (InvalidSystemException e) {
             return String.join("\n", e.problems());

@@ -49,7 +49,7 @@ final class SiteLinksIT {
 
     @BeforeAll
     static void runANight() throws Exception {
-        var unused = Browser.installed();
+        var _ = Browser.installed();
         copy(
                 HOME.resolve("modules/lab/src/test/resources/released/a182eaa1/night"),
                 results(),

@@ -35,7 +35,7 @@ tar -cf box.tar layer.tar config.json manifest.json
 rm -r root
 """;
         String architecture = System.getProperty("os.arch").replace("aarch64", "arm64");
-        String unused = Commands.run(List.of("sh", "-ec", script, architecture), shared);
+        var _ = Commands.run(List.of("sh", "-ec", script, architecture), shared);
     }
 
     /// JUnit would warn of each link in an image.

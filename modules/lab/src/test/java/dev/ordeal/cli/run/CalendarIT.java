@@ -32,7 +32,7 @@ final class CalendarIT {
 
     @BeforeEach
     void copyTheApplication() throws IOException {
-        var unused = Commands.run(List.of("cp", "-r", SOURCES + "/.", "."), folder);
+        var _ = Commands.run(List.of("cp", "-r", SOURCES + "/.", "."), folder);
     }
 
     /// The variables for a program whose clock is set or moved by this text.
@@ -51,7 +51,7 @@ final class CalendarIT {
                 "openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 90 -subj /CN=vault -addext subjectAltName=DNS:vault -keyout vault.key -out vault.pem";
         ProcessBuilder openssl = new ProcessBuilder(command.split(" ")).redirectErrorStream(true);
         openssl.environment().putAll(clock(day + " 12:00:00"));
-        var unused = Commands.run(openssl, folder, Duration.ofMinutes(1));
+        var _ = Commands.run(openssl, folder, Duration.ofMinutes(1));
         Files.setLastModifiedTime(
                 folder.resolve("vault.pem"),
                 FileTime.from(day.atTime(12, 0).toInstant(ZoneOffset.UTC)));

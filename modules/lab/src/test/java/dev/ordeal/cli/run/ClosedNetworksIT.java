@@ -36,7 +36,7 @@ final class ClosedNetworksIT {
 
     @BeforeEach
     void startTheListener() throws IOException {
-        var unused = DockerCommand.run("network", "create", NETWORK);
+        var _ = DockerCommand.run("network", "create", NETWORK);
         String address =
                 DockerCommand.lines(
                                 "network",
@@ -90,7 +90,7 @@ final class ClosedNetworksIT {
     @AfterEach
     void stopTheListener() throws IOException {
         listener.stop(0);
-        var unused = DockerCommand.run("network", "rm", NETWORK);
+        var _ = DockerCommand.run("network", "rm", NETWORK);
     }
 
     private String run(String description, String line) throws Exception {

@@ -73,7 +73,7 @@ final class ComposeUpgradeIT extends BusyboxProject {
     }
 
     private void shell(String script) throws IOException {
-        var unused = Commands.run(List.of("sh", "-ec", script), project);
+        var _ = Commands.run(List.of("sh", "-ec", script), project);
     }
 
     @ParameterizedTest

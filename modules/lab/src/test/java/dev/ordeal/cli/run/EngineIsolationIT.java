@@ -336,7 +336,7 @@ final class EngineIsolationIT {
                 .contains("a run is using")
                 .endsWith("exit code 255");
         run.toHandle().destroy();
-        var unused = NewJvm.outputOf(run);
+        var _ = NewJvm.outputOf(run);
         assertThat(ordeal(variables, "cache"))
                 .contains("downloaded systems", "Docker image ordeal-build:");
         assertThat(download).exists();

@@ -30,7 +30,7 @@ final class OutsideIT {
     }
 
     private void command(String... words) throws IOException {
-        var unused = Commands.run(List.of(words), folder);
+        var _ = Commands.run(List.of(words), folder);
     }
 
     private String ordeal(String line) throws Exception {

@@ -27,7 +27,7 @@ final class StacksIT {
     @TempDir private Path folder;
 
     private void command(String line) throws IOException {
-        var unused = Commands.run(List.of("sh", "-c", line, "sh", HOME.toString()), folder);
+        var _ = Commands.run(List.of("sh", "-c", line, "sh", HOME.toString()), folder);
     }
 
     private void copy(String stack) throws IOException {

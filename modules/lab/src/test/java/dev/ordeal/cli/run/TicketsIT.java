@@ -31,7 +31,7 @@ final class TicketsIT {
                         .filter(each -> each.startsWith(prefix) && each.contains(fault))
                         .findFirst()
                         .orElseThrow();
-        var unused = Commands.run(List.of("cp", "-r", EXAMPLES + "/tickets/.", "."), folder);
+        var _ = Commands.run(List.of("cp", "-r", EXAMPLES + "/tickets/.", "."), folder);
         boolean hasLocalBase =
                 !Commands.run(List.of("docker", "images", "-q", LOCAL_BASE), folder).isEmpty();
         return NewJvm.ordeal(

@@ -40,8 +40,7 @@ final class TicketsUpgradeIT {
                 git apply "$1/lab/src/test/resources/upgrades/$2.patch"
                 printf 'FIXES=lock,key\\nBASE_IMAGE=%s\\n' "${ORDEAL_BASE_IMAGE:-debian:bookworm-slim}" > .env
                 """;
-        var unused =
-                Commands.run(List.of("sh", "-ec", script, "sh", HOME.toString(), patch), folder);
+        var _ = Commands.run(List.of("sh", "-ec", script, "sh", HOME.toString(), patch), folder);
     }
 
     @ParameterizedTest

@@ -179,7 +179,7 @@ final class VirtualRunIT {
                         }));
         log.complete(session.directory().node("n1").resolve("node.log"));
 
-        var unused = Executor.of(scenario, interrupt).record(session);
+        var _ = Executor.of(scenario, interrupt).record(session);
 
         assertThat(lines.getFirst()).matches("at [0-9.]+ s: waiting for n1 to serve .*");
     }

@@ -73,7 +73,7 @@ final class AttachedIncidentsIT {
                 assertThat(run.awaitExit()).as(run::output).isEqualTo(exitCode);
                 assertThat(run.incidents()).isEqualTo(Stream.ofNullable(incident).toList());
             } finally {
-                var unused = Command.run(new ProcessBuilder("docker", "rm", "-f", container));
+                var _ = Command.run(new ProcessBuilder("docker", "rm", "-f", container));
             }
         }
     }

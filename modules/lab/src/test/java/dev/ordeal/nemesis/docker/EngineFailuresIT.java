@@ -33,7 +33,7 @@ final class EngineFailuresIT {
     @TestFactory
     Stream<DynamicTest> aCorrectStoreIsNeverViolatedAndABuggyOneNeverValid() throws Exception {
         // The first run may build the image, which later ones do not.
-        var unused = countRequests(true, 1);
+        var _ = countRequests(true, 1);
         Map<String, Integer> counts = countRequests(false, 0);
         assertThat(counts).containsKeys("POST /containers/*/kill", "POST /containers/*/attach");
         List<DynamicTest> tests = new ArrayList<>();

@@ -136,7 +136,7 @@ final class FailedRestartIT {
         await(
                 "the incident",
                 () -> {
-                    var unused = Command.run(new ProcessBuilder("docker", "kill", container));
+                    var _ = Command.run(new ProcessBuilder("docker", "kill", container));
                     return !run.incidents().isEmpty() || !run.process().isAlive();
                 });
 
@@ -156,7 +156,7 @@ final class FailedRestartIT {
                             .formatted(verb, name));
             run.startRun("--faults crash --time 12s");
 
-            var unused = run.awaitExit();
+            var _ = run.awaitExit();
 
             assertThat(run.incidents()).as(run::output).isEmpty();
             assertThat(run.output()).containsPattern("crash: [1-9]").doesNotContain("VIOLATED");
@@ -196,7 +196,7 @@ final class FailedRestartIT {
     }
 
     private void removeContainer() throws IOException {
-        var unused = Command.run(new ProcessBuilder("docker", "rm", "-f", name));
+        var _ = Command.run(new ProcessBuilder("docker", "rm", "-f", name));
     }
 
     private void describeComposeProject(String restartPolicy) throws Exception {

@@ -32,7 +32,7 @@ final class NodeImageIT {
     private void buildBase(String content) throws IOException {
         Files.writeString(baseFolder.resolve("file"), content);
         Files.writeString(baseFolder.resolve("Dockerfile"), "FROM scratch\nCOPY file /\n");
-        var unused = Commands.run(List.of("docker", "build", "--tag", base, "."), baseFolder);
+        var _ = Commands.run(List.of("docker", "build", "--tag", base, "."), baseFolder);
     }
 
     private String buildImage() {
@@ -54,7 +54,7 @@ final class NodeImageIT {
         String unchanged = buildImage();
         buildBase("second");
         String rebuilt = buildImage();
-        var unused = Commands.run(List.of("docker", "rmi", rebuilt, base), folder);
+        var _ = Commands.run(List.of("docker", "rmi", rebuilt, base), folder);
         docker.listImagesCmd().exec().stream()
                 .filter(image -> image.getId().equals(firstBase))
                 .forEach(image -> docker.removeImageCmd(firstBase).exec());

@@ -74,7 +74,7 @@ final class RelayedRun implements AutoCloseable {
                 String container = run.findContainers("-n1-").getFirst();
                 pythonImage = docker("inspect", "--format", "{{.Config.Image}}", container);
                 run.process().toHandle().destroy();
-                var unused = run.awaitExit();
+                var _ = run.awaitExit();
             }
         }
         return pythonImage;

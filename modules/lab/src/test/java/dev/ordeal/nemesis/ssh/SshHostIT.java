@@ -247,7 +247,7 @@ final class SshHostIT {
     @Test
     void faultsOfFilesFollowNoLinkOutOfTheRun(@TempDir Path directory) throws IOException {
         try (LiveCluster cluster = start("a", specify(1, directory))) {
-            var unused =
+            var _ =
                     runAt(
                             cluster,
                             N1,
@@ -320,7 +320,7 @@ final class SshHostIT {
             assertThat(System.nanoTime() - incident.fromNanos())
                     .isLessThan(Duration.ofSeconds(30).toNanos());
         } finally {
-            var unused = hosts.run("ip route del blackhole 192.168.77.2");
+            var _ = hosts.run("ip route del blackhole 192.168.77.2");
         }
     }
 
@@ -351,7 +351,7 @@ final class SshHostIT {
 
     @Test
     void theNextRunDeletesWhatACrashOfTheHostLeft(@TempDir Path directory) {
-        var unused =
+        var _ =
                 hosts.runOn(
                         "a",
                         "mkdir -p /var/tmp/ordeal-host-crashed/nodes; touch /var/tmp/ordeal-host-crashed/locked");

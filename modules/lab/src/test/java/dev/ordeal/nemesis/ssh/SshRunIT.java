@@ -184,7 +184,7 @@ final class SshRunIT {
     @Test
     void aLostConnectionMakesTheRunUndecided() throws Exception {
         Process run = startPartitionedRun();
-        var unused = hosts.run("ip route add blackhole 192.168.77.2");
+        var _ = hosts.run("ip route add blackhole 192.168.77.2");
         assertThat(
                         ThreeHosts.await(
                                 Duration.ofSeconds(30),

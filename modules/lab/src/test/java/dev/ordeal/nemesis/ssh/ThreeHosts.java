@@ -74,7 +74,7 @@ final class ThreeHosts implements AutoCloseable {
         process = new ProcessBuilder(command).redirectErrorStream(true).start();
         output = process.inputReader(UTF_8);
         input = process.outputWriter(UTF_8);
-        var unused = run("true");
+        var _ = run("true");
         stateAtStart = readState();
     }
 
@@ -149,7 +149,7 @@ final class ThreeHosts implements AutoCloseable {
 
     /// Waits until they have, but only as long as Ordeal promises.
     void awaitUntouched() {
-        var unused = await(Duration.ofSeconds(30), () -> readState().equals(stateAtStart));
+        var _ = await(Duration.ofSeconds(30), () -> readState().equals(stateAtStart));
         requireUntouched();
     }
 
@@ -173,7 +173,7 @@ final class ThreeHosts implements AutoCloseable {
                 $peer = IO::Socket::INET->new(PeerAddr => "192.168.77.%s:2379", Timeout => 1); \
                 print $peer && <$peer> || "failed\\n"; select undef, undef, undef, 0.1 }' > /dev/null 2>&1 &\
                 """;
-        var unused =
+        var _ =
                 runOn("a", ask.formatted(2))
                         + runOn("b", ask.formatted(3))
                         + runOn("c", ask.formatted(1));

@@ -77,7 +77,7 @@ final class OverlappingStrikesTest {
     }
 
     private static void ask(Cluster cluster, long asked, Set<Long> silent) {
-        var unused =
+        var _ =
                 cluster.status()
                         .thenAccept(status -> {
                             if (!status.containsKey(N2)) {
@@ -112,7 +112,7 @@ final class OverlappingStrikesTest {
     @Test
     void aStrikeThatWaitsForAMomentHitsTheNodeThatReachesIt() {
         Fault kill = Faults.parse("kill:leader").getFirst();
-        var unused =
+        var _ =
                 silent(
                         List.of(
                                 new Strike(1, 500 * MILLI, 2_000 * MILLI, kill, 7)

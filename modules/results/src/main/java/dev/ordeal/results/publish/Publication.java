@@ -69,7 +69,7 @@ public record Publication(Path results) {
     }
 
     private static void forEachText(Path file, Consumer<String> reader) throws IOException {
-        var unused =
+        var _ =
                 MaskedFiles.replaceInJson(
                         file,
                         text -> {

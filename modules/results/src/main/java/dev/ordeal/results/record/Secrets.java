@@ -282,7 +282,7 @@ public final class Secrets implements SecretSink {
 
     /// Adds what a text itself calls a password or token.
     public void addLabelled(String text) {
-        var unused =
+        var _ =
                 replaceInPlaces(
                         text,
                         value -> {

@@ -85,7 +85,7 @@ public record ResultsSite(Path results) {
             try (FileChannel file =
                     FileChannel.open(results.resolve(".runs.lock"), CREATE, WRITE)) {
                 // The lock ends with the file.
-                var unused = file.lock();
+                var _ = file.lock();
                 List<Run> runs = runs(changed);
                 if (isOurList()) {
                     Folders.replaceFile(list(), lines(runs));

@@ -108,7 +108,7 @@ record BruteForce(TinyService service, List<String> past) {
     }
 
     private static void finish(TinyMachine machine) {
-        var unused = machine.runUntil(task -> false, true);
+        var _ = machine.runUntil(task -> false, true);
     }
 
     private static Ending ending(TinyMachine machine, List<Task> requests) {
@@ -183,7 +183,7 @@ record BruteForce(TinyService service, List<String> past) {
         List<Task> tasks = new ArrayList<>();
         for (String request : List.of(first, second)) {
             tasks.add(machine.start(request));
-            var unused = machine.runUntil(task -> false, false);
+            var _ = machine.runUntil(task -> false, false);
         }
         Map<String, Long> serial = inTurn(first, second).data;
         Map<String, Long> alone = inTurn(first).data;

@@ -144,12 +144,12 @@ final class TinyRun {
     private void send(Request request) {
         pause(request.delayNanos());
         begin(request);
-        var unused = work(false);
+        var _ = work(false);
     }
 
     private void pause(long length) {
         long end = nanos + length;
-        var unused = work(length > 0);
+        var _ = work(length > 0);
         nanos = Math.max(nanos, end);
     }
 

@@ -92,7 +92,7 @@ public record JsonApi(Address server, String paths, String olderPaths) {
         if (response.status != 404 || olderPaths.isEmpty() || !path.startsWith(paths)) {
             return response;
         }
-        var unused = HttpConnections.finish(response);
+        var _ = HttpConnections.finish(response);
         Duration left = Duration.ofNanos(deadline - System.nanoTime());
         String older = olderPaths + path.substring(paths.length());
         return new JsonApi(server).ask(method, older, headers, body, left);

@@ -124,7 +124,7 @@ final class NatsClient extends NodeSocket implements Client {
                 """
                         .formatted(STREAM, SUBJECTS, replicas)
                         .replace("\n", "");
-        var unused = api("STREAM.CREATE", settings, Duration.ofSeconds(5));
+        var _ = api("STREAM.CREATE", settings, Duration.ofSeconds(5));
     }
 
     String leader(Duration timeout) throws IOException {

@@ -113,7 +113,7 @@ public final class Redis extends DescribedSystem
         RedisClient client = new RedisClient(server, timeout, replicas);
         try {
             if (!password.isEmpty()) {
-                var unused = client.ask("AUTH", password);
+                var _ = client.ask("AUTH", password);
             }
             return client;
         } catch (IOException e) {

@@ -49,7 +49,7 @@ class PostgresIT {
     @BeforeAll
     void start(@TempDir Path folder) {
         try {
-            var unused = postgres.download().folder();
+            var _ = postgres.download().folder();
         } catch (IOException e) {
             // That no registry can be reached says nothing of the adapter.
             assumeTrue(false, e.getMessage());

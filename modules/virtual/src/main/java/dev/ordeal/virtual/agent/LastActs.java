@@ -58,12 +58,12 @@ final class LastActs {
         hooks.forEach(Thread::start);
         for (Thread hook : hooks) {
             while (hook.isAlive()) {
-                boolean unused = Thread.interrupted(); // It would not wait.
+                var _ = Thread.interrupted(); // It would not wait.
                 LockSupport.parkNanos(MOMENT_NANOS);
             }
         }
         for (String file : List.copyOf(files).reversed()) {
-            boolean unused = new File(file).delete();
+            var _ = new File(file).delete();
         }
     }
 }

@@ -36,7 +36,7 @@ final class LeftOvers {
             for (String each : FIRST) {
                 Class.forName(each);
             }
-            int unused = ThreadLocalRandom.current().nextInt() + UUID.randomUUID().hashCode();
+            var _ = ThreadLocalRandom.current().nextInt() + UUID.randomUUID().hashCode();
             threads = Jdk.field(Class.forName("java.lang.Thread$ThreadNumbering"), "next");
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);

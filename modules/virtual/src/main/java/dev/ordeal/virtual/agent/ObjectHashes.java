@@ -42,7 +42,7 @@ final class ObjectHashes {
             boolean isLocked = (header & 3) != 1;
             if (PLACE != 0 && !isLocked && (header >>> PLACE & BITS) == 0) {
                 long with = header | (hash & BITS) << PLACE;
-                boolean unused = (boolean) SET_HEADER.invokeExact(object, 0L, header, with);
+                var _ = (boolean) SET_HEADER.invokeExact(object, 0L, header, with);
             }
         } catch (Throwable e) {
             throw Jdk.thrown(e);

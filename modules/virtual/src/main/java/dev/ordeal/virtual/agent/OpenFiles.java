@@ -59,7 +59,7 @@ final class OpenFiles {
     }
 
     void tell(Consumer<Disk> what) {
-        Disk unused =
+        Disk _ =
                 ask(disk -> {
                     what.accept(disk);
                     return disk;

@@ -245,7 +245,7 @@ final class Threads implements Door {
         strand.pinnedOn = Jdk.carrier(thread);
         pinned.add(strand);
         if (timed) {
-            var unused = world.after(strand.node, nanos, Pause.INSTANCE);
+            var _ = world.after(strand.node, nanos, Pause.INSTANCE);
         }
         scheduler.leaves();
         new Carrier().start();

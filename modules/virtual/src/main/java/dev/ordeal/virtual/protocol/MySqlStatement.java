@@ -45,7 +45,7 @@ final class MySqlStatement {
         if (hasAttributes) {
             int count = (int) lengthEncoded(packet);
             packet.get(); // The number of parameter sets is always 1.
-            var unused = new MySqlStatement("").readParameters(packet, count, true);
+            var _ = new MySqlStatement("").readParameters(packet, count, true);
         }
         return new MySqlStatement(new String(Input.bytes(packet), UTF_8));
     }
@@ -73,7 +73,7 @@ final class MySqlStatement {
             for (int i = 0; i < count; i++) {
                 parameterTypes.add((int) packet.getChar());
                 if (haveNames) {
-                    var unused = field(packet);
+                    var _ = field(packet);
                 }
             }
         }
@@ -94,7 +94,7 @@ final class MySqlStatement {
 
     void readColumn(ByteBuffer packet) {
         for (int i = 0; i < 4; i++) {
-            var unused = field(packet); // Catalog, schema, table alias and table.
+            var _ = field(packet); // Catalog, schema, table alias and table.
         }
         columns.add(Texts.of(field(packet)));
         // MariaDB may add fields in the middle, so the fixed ones are counted from the end.

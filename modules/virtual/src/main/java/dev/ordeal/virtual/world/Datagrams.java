@@ -174,7 +174,7 @@ public final class Datagrams {
         void begin(@Nullable Delay held) {
             link.uses++;
             if (link.isCut()) {
-                var unused = note(Trouble.DROPPED);
+                var _ = note(Trouble.DROPPED);
                 return;
             }
             MessageFaults.Hit hit =

@@ -656,7 +656,7 @@ public final class Disk {
         work(() -> {
             for (Path path : List.copyOf(files.keySet())) {
                 if (Files.notExists(path, LinkOption.NOFOLLOW_LINKS)) {
-                    var unused = takeName(path);
+                    var _ = takeName(path);
                 }
             }
         });

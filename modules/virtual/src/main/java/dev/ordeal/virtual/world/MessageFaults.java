@@ -64,7 +64,7 @@ public final class MessageFaults {
                             : MessageRule.MISS;
             if (nanos != MessageRule.MISS) {
                 Delay delay = new Delay();
-                var unused = scheduler.after(null, nanos, delay::end);
+                var _ = scheduler.after(null, nanos, delay::end);
                 rule.hits++;
                 rule.delays.removeIf(Delay::isOver);
                 rule.delays.add(delay);

@@ -232,7 +232,7 @@ final class Names {
             }
             count--;
         }
-        boolean unused = commit(count);
+        var _ = commit(count);
     }
 
     /// Commits the journal up to the last truncation of a file, under whichever name that was.

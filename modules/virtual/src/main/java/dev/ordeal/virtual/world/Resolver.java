@@ -63,7 +63,7 @@ final class Resolver {
                         answer(
                                 DnsQuery.parse(message).orElseThrow(SocketException::new),
                                 MAX_TCP_BYTES);
-                int unused =
+                var _ =
                         connection.write(
                                 ByteBuffer.allocate(Short.BYTES + answer.length)
                                         .putShort((short) answer.length)
@@ -89,7 +89,7 @@ final class Resolver {
 
     private static byte[] read(Endpoint connection, int count) throws SocketException {
         byte[] bytes = new byte[count];
-        int unused = connection.read(ByteBuffer.wrap(bytes));
+        var _ = connection.read(ByteBuffer.wrap(bytes));
         return bytes;
     }
 

@@ -111,7 +111,7 @@ public final class Scheduler {
 
     /// Something reaches the machine of a process after a time. If the process has ended by then, its machine takes it.
     void reaches(Node to, long nanos, Runnable task) {
-        Timers.Timer unused =
+        Timers.Timer _ =
                 after(
                         null,
                         nanos,

@@ -42,7 +42,7 @@ public final class World {
         net = new Network(scheduler, seeds.nextLong(), startOf(date));
         // The machine of whoever tests has the first address, which programs would take for that of
         // the whole network.
-        var unused = net.host(TESTER);
+        var _ = net.host(TESTER);
     }
 
     // Chance

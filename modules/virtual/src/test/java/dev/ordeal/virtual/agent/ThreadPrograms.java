@@ -233,7 +233,7 @@ public final class ThreadPrograms extends InSimulation {
                                     .get());
                     ScheduledExecutorService pool = Executors.newScheduledThreadPool(2);
                     AtomicInteger ticks = new AtomicInteger();
-                    var unused =
+                    var _ =
                             pool.scheduleAtFixedRate(
                                     ticks::incrementAndGet, 0, 100, TimeUnit.MILLISECONDS);
                     Thread.sleep(10_050);
@@ -289,7 +289,7 @@ public final class ThreadPrograms extends InSimulation {
                     try (ExecutorService each = Executors.newVirtualThreadPerTaskExecutor()) {
                         for (int i = 0; i < 8; i++) {
                             int me = i;
-                            var unused =
+                            var _ =
                                     each.submit(() -> {
                                         Thread.sleep(me % 3);
                                         return done.add("v" + me);

@@ -38,7 +38,7 @@ final class PowerIT {
     }
 
     private void losePower(double kept) {
-        var unused = machines.world.net.host("one").disk.losePower(kept);
+        var _ = machines.world.net.host("one").disk.losePower(kept);
     }
 
     /// The first byte of each page.

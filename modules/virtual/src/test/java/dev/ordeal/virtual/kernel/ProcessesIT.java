@@ -93,7 +93,7 @@ final class ProcessesIT {
                         shell(
                                 locks
                                         + "for i in 1 2; do sleep 1; flock 3; date +%S; flock -u 3; sleep 10; done"));
-        var unused = machines.world.after(30_000_000_000L, () -> machines.world.crash(first));
+        var _ = machines.world.after(30_000_000_000L, () -> machines.world.crash(first));
         machines.run(first, second);
 
         assertThat(machines.printed).containsExactly("10", "30");
@@ -122,7 +122,7 @@ final class ProcessesIT {
 
     @Test
     void aThreadThatDoesNotStopIsNotAwaitedForEver() throws IOException {
-        var unused = new SimulatedMachines(folder, 1);
+        var _ = new SimulatedMachines(folder, 1);
         Process real = new ProcessBuilder("sleep", "100").start();
         try {
             assertThatIllegalStateException()
@@ -146,7 +146,7 @@ final class ProcessesIT {
 
     @Test
     void nobodyWaitsForALauncherThatIsGone() throws IOException {
-        var unused = new SimulatedMachines(folder, 1);
+        var _ = new SimulatedMachines(folder, 1);
         Launcher launcher = Launcher.start(List.of("-d", "/missing", "--", "/bin/sh"), Map.of());
         assertThat(Linux.call(SystemCall.WAIT4, launcher.id, 0, 0, 0)).isEqualTo(launcher.id);
 

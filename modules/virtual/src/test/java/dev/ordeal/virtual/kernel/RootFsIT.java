@@ -113,7 +113,7 @@ final class RootFsIT {
     /// Runs a script until the power fails, after a second.
     private void runAndLosePower(String script) throws IOException, InterruptedException {
         LinuxProgram program = start("one", script + "; sleep 9");
-        var unused =
+        var _ =
                 machines.world.after(
                         Duration.ofSeconds(1).toNanos(),
                         () -> {

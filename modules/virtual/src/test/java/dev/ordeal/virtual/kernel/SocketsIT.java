@@ -29,7 +29,7 @@ final class SocketsIT {
     }
 
     private void cuts(int second, LinuxProgram from, LinuxProgram to, boolean on) {
-        var unused =
+        var _ =
                 machines.world.after(
                         Duration.ofSeconds(second).toNanos(),
                         () -> machines.world.net.cutOne(from, to, on));

@@ -39,7 +39,7 @@ final class ContainerNetworkTest extends TwoMachines {
 
     @Test
     void localhostDoesNotLeadToAnotherMachine() throws IOException {
-        var unused = world.net.listen(two, new InetSocketAddress(Host.ANY, 80), 0);
+        var _ = world.net.listen(two, new InetSocketAddress(Host.ANY, 80), 0);
         Endpoint attempt = world.net.begin(one, null, new InetSocketAddress(Host.LOOPBACK, 80));
         run(SECOND);
 

@@ -78,7 +78,7 @@ final class ConversationTest {
     }
 
     private @Nullable Access accessOf(String text) throws IOException {
-        String unused = name(client, text);
+        var _ = name(client, text);
         Access access = client.accessOfWrite(text.getBytes(ISO_8859_1), text.length());
         client.write(ISO_8859_1.encode(text));
         return access;

@@ -177,7 +177,7 @@ final class NetworkTest extends TwoMachines {
     }
 
     private boolean reaches(String address, Listener listener) throws IOException {
-        var unused = world.net.begin(two, null, at(address));
+        var _ = world.net.begin(two, null, at(address));
         run(world.nanos() + SECOND);
         return listener.accept() != null;
     }
@@ -270,7 +270,7 @@ final class NetworkTest extends TwoMachines {
         assertThatThrownBy(() -> world.net.listen(two, address(two), 0))
                 .hasMessage("Address already in use");
         for (int i = 0; i < 4; i++) {
-            var unused = world.net.begin(one, null, address(two));
+            var _ = world.net.begin(one, null, address(two));
         }
         run(SECOND);
         for (Listener each : List.of(first, second)) {

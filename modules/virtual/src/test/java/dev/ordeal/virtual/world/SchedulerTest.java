@@ -90,7 +90,7 @@ final class SchedulerTest extends TwoMachines {
         for (long seed : new long[] {1, 1, 2}) {
             TwoMachines other = new TwoMachines(seed) {};
             for (String name : List.of("a", "b", "c")) {
-                var unused = new Talker(other, other.one, name, 5);
+                var _ = new Talker(other, other.one, name, 5);
             }
             other.run(SECOND);
             runs.add(other.seen);
@@ -101,7 +101,7 @@ final class SchedulerTest extends TwoMachines {
 
     @Test
     void aPausedProcessGoesOnWhereItWas() {
-        var unused = new Talker(this, one, "one", 2);
+        var _ = new Talker(this, one, "one", 2);
         world.pause(one, true);
         at(SECOND, () -> see("nothing yet"));
         at(2 * SECOND, () -> world.pause(one, false));
@@ -124,7 +124,7 @@ final class SchedulerTest extends TwoMachines {
     @Test
     void whoWaitsIsNamedWithItsPlace() {
         world.pause(one, true);
-        var unused = new Talker(this, one, "main", 3);
+        var _ = new Talker(this, one, "main", 3);
         run(SECOND);
         assertThat(world.scheduler.waiting()).containsExactly("one/main#0 at 3 left");
     }

@@ -30,7 +30,7 @@ abstract class TwoMachines {
 
     /// Plans something.
     final void at(long nanos, Act act) {
-        var unused =
+        var _ =
                 world.after(
                         nanos - world.nanos(),
                         () -> {

@@ -703,7 +703,7 @@ public final class LiveCluster implements Cluster {
 
     /// @param before the term of the newest leader at the beginning; empty: it is to be asked
     private void awaitElection(OptionalLong before, CompletableFuture<NodeId> next) {
-        var unused =
+        var _ =
                 leaders()
                         .thenAccept(leaders -> {
                             Optional<NodeStatus> leader = NodeStatus.newestLeader(leaders);

@@ -109,8 +109,7 @@ final class LiveMembers implements Administrator.Administered {
     }
 
     private static void passAnswer(CompletableFuture<Boolean> request, Consumer<Boolean> onAnswer) {
-        var unused =
-                request.whenComplete((made, failure) -> onAnswer.accept(Boolean.TRUE.equals(made)));
+        var _ = request.whenComplete((made, failure) -> onAnswer.accept(Boolean.TRUE.equals(made)));
     }
 
     /// Notes that a node is about to lose its vote. Returns false if it must not, because overlapping strikes could then leave no

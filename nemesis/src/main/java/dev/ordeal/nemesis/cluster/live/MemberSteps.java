@@ -84,7 +84,7 @@ record MemberSteps(Membership system, NodeHost host, StepRoles roles) {
             if (isDone.test(leader) || System.nanoTime() > deadline) {
                 return isDone.test(leader);
             }
-            boolean unused = send(leader, change); // The next list of members tells.
+            var _ = send(leader, change); // The next list of members tells.
             Thread.sleep(RETRY_INTERVAL);
         }
     }

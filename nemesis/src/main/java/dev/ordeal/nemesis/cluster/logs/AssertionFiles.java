@@ -59,7 +59,7 @@ public final class AssertionFiles {
             readNew(file);
             // A killed program leaves a part of a line, and a running one may be in the middle of
             // it.
-            boolean unused = assertions.read(file.unfinishedLine(), reports::broken);
+            boolean _ = assertions.read(file.unfinishedLine(), reports::broken);
             if (file.consumed() < MAX_REREAD_BYTES) {
                 readNew(new GrowingFile(file.path, System.nanoTime()));
             }

@@ -101,7 +101,7 @@ public final class ContainerStart {
         try {
             CompletionService<NodeId> starts = new ExecutorCompletionService<>(threads);
             for (NodeId machine : progress.keySet()) {
-                var unused = starts.submit(() -> start(machine));
+                var _ = starts.submit(() -> start(machine));
             }
             for (int i = 0; i < progress.size(); i++) {
                 starts.take().get();

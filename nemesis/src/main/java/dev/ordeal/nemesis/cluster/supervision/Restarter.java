@@ -42,7 +42,7 @@ public final class Restarter implements AutoCloseable {
                 state.backOff().toNanos(),
                 () -> {
                     if (!closed) {
-                        var unused =
+                        var _ =
                                 workers.change(restart)
                                         .exceptionally(failure -> report(node, failure));
                     }

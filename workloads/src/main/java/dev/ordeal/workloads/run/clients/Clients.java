@@ -325,7 +325,7 @@ public final class Clients implements AutoCloseable {
                 answer -> {
                     long answeredNanos = notesTime ? scheduler.nanos() : Recorder.NOW;
                     Consumer<Completion> onOutcome = outcome -> end(call, outcome, answeredNanos);
-                    var unused =
+                    var _ =
                             scheduler.after(
                                     0,
                                     () ->
@@ -359,7 +359,7 @@ public final class Clients implements AutoCloseable {
         if (longTimeout != null) {
             longTimeout = null;
             List<Call> waiting = List.copyOf(open.values());
-            var unused = scheduler.after(spec.operationTimeout().toNanos(), () -> giveUp(waiting));
+            var _ = scheduler.after(spec.operationTimeout().toNanos(), () -> giveUp(waiting));
         }
     }
 
@@ -420,7 +420,7 @@ public final class Clients implements AutoCloseable {
         }
         if (completion instanceof Completion.Failed) {
             call.slot.pause();
-            var unused = scheduler.after(pauseAfterFailureNanos(), call.slot::resume);
+            var _ = scheduler.after(pauseAfterFailureNanos(), call.slot::resume);
         }
         call.then.accept(result);
         if (completion instanceof Completion.Ok done) {
@@ -434,7 +434,7 @@ public final class Clients implements AutoCloseable {
     }
 
     private void endRun(String mistake) {
-        var unused =
+        var _ =
                 scheduler.after(
                         0,
                         () -> {
@@ -477,7 +477,7 @@ public final class Clients implements AutoCloseable {
                         begin(slot, next.operation(), completion -> {});
                     }
                 };
-        var unused = scheduler.after(next.after().toNanos(), begin);
+        var _ = scheduler.after(next.after().toNanos(), begin);
     }
 
     /// Ends every open operation with an unknown outcome. One that still waits for its client to open fails.

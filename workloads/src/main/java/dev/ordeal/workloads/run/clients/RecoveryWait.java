@@ -123,7 +123,7 @@ public final class RecoveryWait {
                 delayedNanos += load.nanos() - delayedSinceNanos;
                 CompletableFuture<Void> waiting = undelayed;
                 // The strike that has waited for its probe goes first.
-                var unused = load.scheduler().after(0, () -> waiting.complete(null));
+                var _ = load.scheduler().after(0, () -> waiting.complete(null));
             }
         });
     }

@@ -81,7 +81,7 @@ public final class Retries {
                 return;
             }
             long wait = call.retries().get(attempt).afterNanos();
-            var unused = cluster.scheduler().after(wait, () -> send(attempt));
+            var _ = cluster.scheduler().after(wait, () -> send(attempt));
         }
 
         private void send(int attempt) {

@@ -29,7 +29,7 @@ public record Polling(Scheduler scheduler) {
 
     public CompletableFuture<Void> pause() {
         CompletableFuture<Void> over = new CompletableFuture<>();
-        var unused = scheduler.after(INTERVAL_NANOS, () -> over.complete(null));
+        var _ = scheduler.after(INTERVAL_NANOS, () -> over.complete(null));
         return over;
     }
 }

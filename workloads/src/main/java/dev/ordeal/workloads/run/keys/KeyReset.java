@@ -133,7 +133,7 @@ final class KeyReset {
     }
 
     private void dequeueNext(Operation dequeue, int remaining, CompletableFuture<Boolean> drained) {
-        var unused =
+        var _ =
                 calls.sendUntilAnswered(() -> dequeue, 0)
                         .whenComplete((call, failure) -> {
                             Optional<Result> seen =

@@ -125,8 +125,7 @@ final class SetupCalls {
                         pendingChanges.add(call);
                     }
                     // The client is not done with this call yet, so the next one has to wait.
-                    var unused =
-                            polling.scheduler().after(0, () -> ended.complete(Optional.of(call)));
+                    var _ = polling.scheduler().after(0, () -> ended.complete(Optional.of(call)));
                 });
     }
 

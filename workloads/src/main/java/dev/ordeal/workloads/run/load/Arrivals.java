@@ -117,7 +117,7 @@ final class Arrivals {
                 long dueNanos = startedNanos + arrival.atNanos();
                 long lateNanos = load.nanos() - dueNanos;
                 if (lateNanos < 0) {
-                    var unused = load.scheduler().after(-lateNanos, this::sendDue);
+                    var _ = load.scheduler().after(-lateNanos, this::sendDue);
                     return;
                 }
                 if (!isAdmitted && !admit(arrival, dueNanos)) {
@@ -134,7 +134,7 @@ final class Arrivals {
                 if (mayWait) {
                     // Let the answers that have come in be recorded first, or they would look
                     // concurrent with the next operation.
-                    var unused = load.scheduler().after(0, this::sendDue);
+                    var _ = load.scheduler().after(0, this::sendDue);
                     return;
                 }
             }
@@ -149,7 +149,7 @@ final class Arrivals {
             if (deadline != null) {
                 deadline.cancel();
                 deadline = null;
-                var unused = load.scheduler().after(0, this::sendDue);
+                var _ = load.scheduler().after(0, this::sendDue);
             }
         }
     }

@@ -69,7 +69,7 @@ public final class ExternalLoad implements Load {
         recorder.annotate(UnprobedLoad::toEvent);
         cluster.beginLoad();
         startedNanos = time.nanos();
-        var unused =
+        var _ =
                 polling.until(now -> time.isOver(), clients::haveStopped)
                         .thenRun(() -> stop.endLoad(LoadEnded.ON_TIME));
         return runPeriod(scenario.strikes(), time)

@@ -52,7 +52,7 @@ final class TimedLoad implements Load {
     public CompletableFuture<Void> run() {
         long plannedNanos = spec.time().toNanos();
         timetable.begin();
-        var unused = cluster.scheduler().after(plannedNanos, this::finishOrExtend);
+        var _ = cluster.scheduler().after(plannedNanos, this::finishOrExtend);
         return timetable
                 .run(() -> timetable.end(plannedNanos, /* otherRequests= */ 0))
                 .thenCompose(ended -> timetable.faultsLifted());
@@ -73,7 +73,7 @@ final class TimedLoad implements Load {
         traffic.sendExtension(number);
         Polling polling = new Polling(cluster.scheduler());
         long lengthNanos = LoadPlan.extensionTime(spec, number).toNanos();
-        var unused =
+        var _ =
                 polling.until(polling.patience(lengthNanos), () -> !decideToContinue())
                         .thenAccept(caughtUp -> {
                             if (caughtUp) {

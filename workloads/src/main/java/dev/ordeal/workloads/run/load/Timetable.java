@@ -155,7 +155,7 @@ public final class Timetable {
                 || scenario.laterRounds().isEmpty()) {
             return;
         }
-        var unused =
+        var _ =
                 traffic.recoveryWait()
                         .awaitAnswers(
                                 RECOVERY_ANSWERS_PER_NODE * cluster.nodes().size(),
@@ -196,7 +196,7 @@ public final class Timetable {
             return;
         }
         plannedFaultsOver.complete(null);
-        var unused = otherWork.whenComplete((done, failure) -> stop.endLoad(LoadEnded.LATE));
+        var _ = otherWork.whenComplete((done, failure) -> stop.endLoad(LoadEnded.LATE));
     }
 
     /// Records how the load went, and enters the phase of healing. It does not stop the load: [#finish] does.
@@ -234,7 +234,7 @@ public final class Timetable {
             case WHOLE_RUN -> {}
             case START_AND_LOAD -> cluster.setIdleSlack(0);
             case SLOW_HEALING -> {
-                var unused =
+                var _ =
                         scheduler.after(
                                 Timing.IdleSlack.SLOW_HEALING_NANOS,
                                 () -> cluster.setIdleSlack(slack.nanos()));

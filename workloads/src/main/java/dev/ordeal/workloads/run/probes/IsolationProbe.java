@@ -69,7 +69,7 @@ final class IsolationProbe {
         if (!isPaused) {
             sendChanges(rounds.first());
             for (Change change : ofFirstRound) {
-                var unused = change.answered.thenRun(() -> sendRequests(change));
+                var _ = change.answered.thenRun(() -> sendRequests(change));
             }
         }
         othersWrote = majority.begin();

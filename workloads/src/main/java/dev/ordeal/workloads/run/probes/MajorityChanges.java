@@ -111,8 +111,7 @@ final class MajorityChanges {
                     });
         }
         long slowedNanos = Math.min((time.nanos() - beganNanos) / 20, MAX_INTERVAL_NANOS);
-        var unused =
-                time.waitFor(Math.max(intervalNanos, slowedNanos)).thenRun(() -> askNode(turn + 1));
+        var _ = time.waitFor(Math.max(intervalNanos, slowedNanos)).thenRun(() -> askNode(turn + 1));
     }
 
     /// Sends one change as a trial or, once a node has answered one, all that are neither answered nor open.

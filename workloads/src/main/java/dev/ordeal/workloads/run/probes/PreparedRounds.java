@@ -21,7 +21,7 @@ record PreparedRounds(ProbeRound first, ProbeRound late, List<Operation> reads) 
     static CompletableFuture<Optional<PreparedRounds>> prepare(
             ProbeCalls calls, LongPredicate isOver) {
         CompletableFuture<Optional<PreparedRounds>> prepared = new CompletableFuture<>();
-        var unused =
+        var _ =
                 calls.tryNodes(
                                 isOver,
                                 node ->

@@ -97,7 +97,7 @@ final class ProbeCalls {
                             client,
                             operation,
                             completion -> {
-                                var unused =
+                                var _ =
                                         polling.scheduler()
                                                 .after(0, () -> ended.complete(completion));
                             });

@@ -108,7 +108,7 @@ final class StrikeProbes implements StrikeProber {
     public void noteOver(Strike strike) {
         queue.leave(strike);
         // The load goes on for a moment, so that each node can answer again.
-        var unused =
+        var _ =
                 load.waitFor(pending.contains(strike.id()) ? Strikes.REST_NANOS : 0)
                         .thenRun(() -> pending.remove(strike.id()));
     }

@@ -50,7 +50,7 @@ public final class LeaderWatch {
                 && failure.getCause() instanceof ClusterException mistake
                 && last.isEmpty()
                 && !stopped) {
-            var unused =
+            var _ =
                     cluster.scheduler()
                             .after(
                                     0,
@@ -70,7 +70,7 @@ public final class LeaderWatch {
                     cluster.isExact() && last.isPresent()
                             ? factor * INTERVAL_NANOS
                             : INTERVAL_NANOS;
-            var unused = cluster.scheduler().after(interval, this::poll);
+            var _ = cluster.scheduler().after(interval, this::poll);
         }
     }
 

@@ -96,7 +96,7 @@ public final class CheckReads {
         if (client.isPresent()) {
             clients.send(client.get(), operation, result -> noteResult(queue, result));
         } else {
-            var unused = scheduler.after(POLL_NANOS, () -> sendNext(queue));
+            var _ = scheduler.after(POLL_NANOS, () -> sendNext(queue));
         }
     }
 
@@ -118,7 +118,7 @@ public final class CheckReads {
             if (askedNanos > 0) {
                 retryAfterNanos = Math.max(retryAfterNanos, scheduler.nanos() + askedNanos);
             }
-            var unused = scheduler.after(Math.max(RETRY_NANOS, askedNanos), () -> sendNext(queue));
+            var _ = scheduler.after(Math.max(RETRY_NANOS, askedNanos), () -> sendNext(queue));
         }
     }
 

@@ -119,7 +119,7 @@ public final class FinalRounds {
     public static CompletableFuture<Void> sleep(Cluster cluster, Duration time) {
         cluster.sleepWhenIdle();
         CompletableFuture<Void> over = new CompletableFuture<>();
-        var unused = cluster.scheduler().after(time.toNanos(), () -> over.complete(null));
+        var _ = cluster.scheduler().after(time.toNanos(), () -> over.complete(null));
         return over;
     }
 

@@ -202,7 +202,7 @@ public final class ProgressProbes {
         Optional<ClientSlot> client = clients.free(sent, operation);
         if (client.isPresent()) {
             clients.send(client.get(), operation, outcome::complete);
-            var unused =
+            var _ =
                     scheduler.after(
                             stepNanos,
                             () -> {
@@ -214,7 +214,7 @@ public final class ProgressProbes {
             outcome.complete(
                     new CallResult(new Completion.Unknown("no client was free"), Responses.NONE));
         } else {
-            var unused = scheduler.after(POLL_NANOS, () -> begin(operation, giveUpNanos, outcome));
+            var _ = scheduler.after(POLL_NANOS, () -> begin(operation, giveUpNanos, outcome));
         }
     }
 }

@@ -39,7 +39,7 @@ public final class ArmedTriggers {
                         trigger.undelayed(),
                         fromNanos,
                         node -> reached.complete(Optional.of(node)));
-        var unused =
+        var _ =
                 bound.thenRun(() -> {
                     breakpoint.cancel();
                     reached.complete(Optional.empty());

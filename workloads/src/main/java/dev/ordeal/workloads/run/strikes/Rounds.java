@@ -73,7 +73,7 @@ public final class Rounds {
         originNanos = load.nanos();
         CompletableFuture<Void> lifted = current().run(answers, originNanos);
         if (!later.isEmpty()) {
-            var unused = endOf(0).thenAccept(firstOver::complete);
+            var _ = endOf(0).thenAccept(firstOver::complete);
         }
         for (int number = 1; number <= later.size(); number++) {
             int round = number;

@@ -75,7 +75,7 @@ record StrikesUntilFailover(
                                                 () -> running.wasEffective(strike),
                                                 ofStrike,
                                                 originNanos));
-        var unused = served.thenAccept(over::complete);
+        var _ = served.thenAccept(over::complete);
         return running.run(answers, originNanos)
                 .thenRun(() -> over.complete(null))
                 .thenCompose(

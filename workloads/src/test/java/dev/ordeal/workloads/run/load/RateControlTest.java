@@ -48,7 +48,7 @@ final class RateControlTest {
         boolean isInTime = took < SECOND && !silent.contains(node);
         sent++;
         answered += isInTime ? 1 : 0;
-        var unused =
+        var _ =
                 time.after(
                         isInTime ? took : SECOND,
                         () ->
@@ -64,7 +64,7 @@ final class RateControlTest {
         long end = time.nanos() + seconds * SECOND;
         while (time.nanos() < end && !control.sustainsPlannedRate()) {
             CompletableFuture<Boolean> due = new CompletableFuture<>();
-            var unused =
+            var _ =
                     time.after(
                             (long) (random.nextExponential() * SECOND / PLANNED),
                             () -> due.complete(control.admitsOperation()));

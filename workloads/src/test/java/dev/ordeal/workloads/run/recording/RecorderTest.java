@@ -24,7 +24,7 @@ final class RecorderTest {
         Operation write = Operation.write("k1", "v");
         recorder.invoke(0, write, "n1", Optional.empty());
         CompletableFuture<Void> later = new CompletableFuture<>();
-        var unused = time.after(500, () -> later.complete(null));
+        var _ = time.after(500, () -> later.complete(null));
         time.runUntil(later);
 
         recorder.annotate(goal::toEvent);

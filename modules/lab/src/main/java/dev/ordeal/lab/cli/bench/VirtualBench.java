@@ -167,7 +167,7 @@ final class VirtualBench implements Callable<Integer> {
                     measure(
                             count,
                             seed -> {
-                                var unused = executor.run(run.scenario(spec.withSeed(seed)));
+                                var _ = executor.run(run.scenario(spec.withSeed(seed)));
                             }));
             return table;
         } finally {

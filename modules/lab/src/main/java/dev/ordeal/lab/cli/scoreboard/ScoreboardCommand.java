@@ -128,7 +128,7 @@ public final class ScoreboardCommand implements Callable<Integer>, BugSearch.Com
         Path file = searches.file();
         out.println("machine: " + searches.machine);
         for (String id : selected()) {
-            Row unused = searches.search(id, budget, shrink);
+            var _ = searches.search(id, budget, shrink);
         }
         out.println();
         table(searches.board()).print(out, false);
@@ -151,7 +151,7 @@ public final class ScoreboardCommand implements Callable<Integer>, BugSearch.Com
     @Override
     public BugSearch inParts() throws IOException {
         requireBugs();
-        var unused = Clusters.kind(cluster, ClusterKind.values());
+        var _ = Clusters.kind(cluster, ClusterKind.values());
         return new Searches(earlier());
     }
 
@@ -160,7 +160,7 @@ public final class ScoreboardCommand implements Callable<Integer>, BugSearch.Com
         ids.add(NONE);
         Choices bugs = new Choices(() -> ids);
         only.forEach(id -> bugs.require("bug", id));
-        var unused = ignored();
+        var _ = ignored();
     }
 
     /// The bugs, then the slow variants and the correct service.

@@ -327,7 +327,7 @@ final class ShellSession implements AutoCloseable {
                         return CompletableFuture.completedFuture(leads);
                     }
                     CompletableFuture<Void> pause = new CompletableFuture<>();
-                    var unused = loop.after(POLL_NANOS, () -> pause.complete(null));
+                    var _ = loop.after(POLL_NANOS, () -> pause.complete(null));
                     return pause.thenCompose(over -> leader(untilNanos));
                 });
     }

@@ -14,7 +14,6 @@ import dev.ordeal.workloads.campaign.Threads;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,7 +62,7 @@ public record OtherBuild(Path checkout, String revision) {
         command.addAll(List.of("--work", answer.toString()));
         try (FileChannel file = FileChannel.open(folder.resolve("lock"), CREATE, WRITE)) {
             // Ends with the file.
-            FileLock unused = file.lock();
+            var _ = file.lock();
             Revisions.checkOut(checkout, revision, copy);
             int exitCode =
                     new ProcessBuilder(command)

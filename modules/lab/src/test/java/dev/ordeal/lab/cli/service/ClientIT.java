@@ -102,7 +102,7 @@ final class ClientIT {
 
     private CompletableFuture<Void> pause() {
         CompletableFuture<Void> over = new CompletableFuture<>();
-        var unused = loop.after(50_000_000L, () -> over.complete(null));
+        var _ = loop.after(50_000_000L, () -> over.complete(null));
         return over;
     }
 

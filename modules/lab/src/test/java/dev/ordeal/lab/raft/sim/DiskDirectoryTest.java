@@ -60,7 +60,7 @@ final class DiskDirectoryTest {
         }
         assertThat(wastes).isEmpty();
         for (int i = 0; i < 5; i++) {
-            var unused = directory.create("open");
+            var _ = directory.create("open");
         }
         assertThat(wastes).containsExactly("has 5 open files, and needs 2");
     }

@@ -83,7 +83,7 @@ public record Figures(Row all, Map<String, Row> byKind, Steps steps) {
         }
 
         public List<@Nullable Long> column(String name) {
-            return columns.computeIfAbsent(name, unused -> new ArrayList<>());
+            return columns.computeIfAbsent(name, _ -> new ArrayList<>());
         }
     }
 

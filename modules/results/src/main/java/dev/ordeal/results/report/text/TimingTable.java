@@ -113,8 +113,8 @@ public final class TimingTable {
 
     private void add(long nanos, String column, String event) {
         if (window.has(nanos)) {
-            rows.computeIfAbsent(Math.floorDiv(nanos, MILLI), unused -> new HashMap<>())
-                    .computeIfAbsent(column, unused -> new LinkedHashSet<>())
+            rows.computeIfAbsent(Math.floorDiv(nanos, MILLI), _ -> new HashMap<>())
+                    .computeIfAbsent(column, _ -> new LinkedHashSet<>())
                     .add(Printable.line(event));
         }
     }

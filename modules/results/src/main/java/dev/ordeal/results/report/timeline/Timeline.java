@@ -200,7 +200,7 @@ public record Timeline(
         for (NemesisEvent event : history.nemesis()) {
             FaultRef fault = event.fault();
             if (fault != null && fault.id() != FaultRef.NO_ID) {
-                strikes.computeIfAbsent(fault, unused -> new ArrayList<>()).add(event);
+                strikes.computeIfAbsent(fault, _ -> new ArrayList<>()).add(event);
             }
         }
         List<NemesisEvent.PhaseEntered> phases =

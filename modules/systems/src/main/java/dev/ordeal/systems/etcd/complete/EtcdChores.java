@@ -19,18 +19,18 @@ record EtcdChores(JsonApi etcd, Duration timeout) {
         switch (chore) {
             case "compact" -> compactUpTo(etcd.post("/v3/kv/range", SCRATCH, timeout));
             case "purge" -> {
-                var unused = etcd.post("/v3/kv/put", SCRATCH, timeout);
+                var _ = etcd.post("/v3/kv/put", SCRATCH, timeout);
                 compactUpTo(etcd.post("/v3/kv/deleterange", SCRATCH, timeout));
             }
             case "defragment" -> {
-                var unused = etcd.post("/v3/maintenance/defragment", Map.of(), timeout);
+                var _ = etcd.post("/v3/maintenance/defragment", Map.of(), timeout);
             }
             default -> throw new IOException("etcd has no chore " + chore);
         }
     }
 
     private void compactUpTo(JsonNode answer) throws IOException {
-        var unused =
+        var _ =
                 etcd.post(
                         "/v3/kv/compaction",
                         Map.of("revision", JsonApi.number(answer, "/header/revision")),

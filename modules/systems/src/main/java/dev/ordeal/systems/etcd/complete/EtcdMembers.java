@@ -60,7 +60,7 @@ record EtcdMembers(JsonApi etcd, Duration timeout) {
     }
 
     private void post(String path, Map<String, Object> body) throws IOException {
-        var unused = etcd.post(path, body, timeout);
+        var _ = etcd.post(path, body, timeout);
     }
 
     private Optional<JsonNode> find(Predicate<JsonNode> isWanted) throws IOException {

@@ -166,7 +166,7 @@ public final class DiskAccess {
         int real = Linux.pidfdGetfd(process.pidfd, fd);
         Result written = writeWhatFits(file, real, from, bytes, syncs(file, flags));
         if (at < 0 && written instanceof Result.Value(long count)) {
-            long unused = Linux.call(SystemCall.LSEEK, real, from + count, SEEK_SET);
+            var _ = Linux.call(SystemCall.LSEEK, real, from + count, SEEK_SET);
         }
         Linux.close(real);
         return written;
@@ -214,7 +214,7 @@ public final class DiskAccess {
         for (LinuxProcess process : program.processes().alive()) {
             String[] numbers = new File("/proc/" + process.hostPid + "/fd").list();
             for (String number : Objects.requireNonNullElse(numbers, new String[0])) {
-                OpenFile unused = file(process, Integer.parseInt(number));
+                var _ = file(process, Integer.parseInt(number));
             }
         }
     }

@@ -309,7 +309,7 @@ final class FileView {
 
     private List<Entry> read(Paths paths, int directory) {
         String path = Linux.readlink("/proc/self/fd/" + directory);
-        long unused = Linux.call(SystemCall.LSEEK, directory, 0, SEEK_SET);
+        var _ = Linux.call(SystemCall.LSEEK, directory, 0, SEEK_SET);
         long device = HostFiles.inode(directory).device();
         List<Entry> entries = new ArrayList<>();
         long size;

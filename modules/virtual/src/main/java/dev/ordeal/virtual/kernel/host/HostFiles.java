@@ -37,7 +37,7 @@ public final class HostFiles {
 
     /// Which file a descriptor of this supervisor is.
     public static Inode inode(int file) {
-        long unused = stat(file);
+        var _ = stat(file);
         return new Inode(STATUS.getLong(Stat.ST_DEV), STATUS.getLong(Stat.ST_INO));
     }
 
@@ -47,7 +47,7 @@ public final class HostFiles {
 
     /// Which file a name on the real disk is. A link stands for itself.
     public static Inode inode(Path path) {
-        long unused = stat(path);
+        var _ = stat(path);
         return new Inode(STATUS.getLong(Stat.ST_DEV), STATUS.getLong(Stat.ST_INO));
     }
 

@@ -70,7 +70,7 @@ public final class Launcher {
     public static Launcher start(List<String> arguments, Map<String, String> environment) {
         keepExitCodes();
         int[] pipe = Linux.pipe();
-        long unused = Linux.call(SystemCall.FCNTL, pipe[1], F_SETFD, 0); // It is inherited.
+        var _ = Linux.call(SystemCall.FCNTL, pipe[1], F_SETFD, 0); // It is inherited.
         List<String> command = new ArrayList<>();
         command.addAll(List.of(PROGRAM, "-s", "" + Linux.getpid(), "-e", "" + pipe[1]));
         command.addAll(arguments);
@@ -148,7 +148,7 @@ public final class Launcher {
 
     public void kill() {
         if (isAlive()) {
-            long unused = Linux.call(SystemCall.KILL, id, SIGKILL, 0);
+            var _ = Linux.call(SystemCall.KILL, id, SIGKILL, 0);
         }
     }
 
@@ -156,7 +156,7 @@ public final class Launcher {
     ///
     /// @return what it has said about a failure
     public String awaitEnd() {
-        int unused = awaitExitCode();
+        var _ = awaitExitCode();
         byte[] said = Linux.read(output, -1, Math.min(Linux.available(output), LONGEST_FAILURE));
         Linux.close(output);
         return new String(said, StandardCharsets.UTF_8).strip();

@@ -110,7 +110,7 @@ public final class Linux {
     }
 
     public static void close(int descriptor) {
-        long unused = call(SystemCall.CLOSE, descriptor, 0, 0);
+        var _ = call(SystemCall.CLOSE, descriptor, 0, 0);
     }
 
     public static int open(String path, int flags) {
@@ -271,7 +271,7 @@ public final class Linux {
 
     /// Both ends of a new pipe.
     public static int[] pipe() {
-        long unused = call(SystemCall.PIPE2, SMALL.address, O_CLOEXEC, 0);
+        var _ = call(SystemCall.PIPE2, SMALL.address, O_CLOEXEC, 0);
         return new int[] {SMALL.getInt(0), SMALL.getInt(4)};
     }
 
@@ -302,18 +302,18 @@ public final class Linux {
     /// Lets real time pass.
     static void sleep(long nanos) {
         SMALL.putLong(0, 0).putLong(8, nanos);
-        long unused = call(SystemCall.NANOSLEEP, SMALL.address, 0, 0);
+        var _ = call(SystemCall.NANOSLEEP, SMALL.address, 0, 0);
     }
 
     /// Lets a program go on that waits for this processor. A thread that was just answered mostly does, so that a loop without this
     /// call would wait for it until the end of its time slice.
     static void schedYield() {
-        long unused = call(SystemCall.SCHED_YIELD, 0, 0, 0);
+        var _ = call(SystemCall.SCHED_YIELD, 0, 0, 0);
     }
 
     /// What a real clock shows, such as the one of a thread's work.
     public static long clock(int which) {
-        long unused = call(SystemCall.CLOCK_GETTIME, which, SMALL.address, 0);
+        var _ = call(SystemCall.CLOCK_GETTIME, which, SMALL.address, 0);
         return SMALL.getLong(0) * 1_000_000_000L + SMALL.getLong(8);
     }
 }

@@ -217,7 +217,7 @@ public final class Overlays implements Closeable {
     public void close() throws IOException {
         if (Files.deleteIfExists(files)) {
             holder.kill();
-            String unused = holder.awaitEnd();
+            var _ = holder.awaitEnd();
             if (uppersOnDisk != null) {
                 FileTrees.delete(uppersOnDisk);
             }

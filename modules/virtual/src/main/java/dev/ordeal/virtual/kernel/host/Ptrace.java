@@ -76,24 +76,24 @@ public final class Ptrace {
 
     /// The number of the new process or thread, or of the thread that started another program.
     public static int eventMessage(int thread) {
-        long unused = Linux.call(SystemCall.PTRACE, PTRACE_GETEVENTMSG, thread, 0, WORD.address);
+        var _ = Linux.call(SystemCall.PTRACE, PTRACE_GETEVENTMSG, thread, 0, WORD.address);
         return (int) WORD.getLong(0);
     }
 
     public static void detach(int thread) {
-        long unused = Linux.call(SystemCall.PTRACE, PTRACE_DETACH, thread, 0, 0);
+        var _ = Linux.call(SystemCall.PTRACE, PTRACE_DETACH, thread, 0, 0);
     }
 
     /// Lets the thread go that stopped last. If it did so because a signal came, it gets that signal.
     public static void detachWithSignal(int thread) {
         int signal = signal();
         boolean isOurs = stoppedAtEvent() || signal == SIGTRAP;
-        long unused = Linux.call(SystemCall.PTRACE, PTRACE_DETACH, thread, 0, isOurs ? 0 : signal);
+        var _ = Linux.call(SystemCall.PTRACE, PTRACE_DETACH, thread, 0, isOurs ? 0 : signal);
     }
 
     /// Stops a thread as soon as it can be.
     public static void interrupt(int thread) {
-        long unused = Linux.call(SystemCall.PTRACE, PTRACE_INTERRUPT, thread, 0, 0);
+        var _ = Linux.call(SystemCall.PTRACE, PTRACE_INTERRUPT, thread, 0, 0);
     }
 
     /// Writes anywhere in the memory of a stopped thread, also over code.
@@ -102,7 +102,7 @@ public final class Ptrace {
             int from = (int) Math.max(0, word - address);
             int to = (int) Math.min(bytes.length, word + Long.BYTES - address);
             if (to - from < Long.BYTES) {
-                long unused =
+                var _ =
                         Linux.call(
                                 SystemCall.PTRACE, PTRACE_PEEKTEXT, thread, word, PEEKED.address);
             }

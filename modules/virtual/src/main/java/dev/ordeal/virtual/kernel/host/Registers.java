@@ -73,6 +73,6 @@ public final class Registers {
 
     private static void transfer(int request, int thread, int set, int from, int to) {
         IOVEC.putLong(0, VALUES.address + from).putLong(Long.BYTES, to - from);
-        long unused = Linux.call(SystemCall.PTRACE, request, thread, set, IOVEC.address);
+        var _ = Linux.call(SystemCall.PTRACE, request, thread, set, IOVEC.address);
     }
 }

@@ -49,7 +49,7 @@ public final class SeccompNotifier {
     private SeccompNotifier(int listener, int socket) {
         this.listener = listener;
         this.socket = socket;
-        long unused =
+        var _ =
                 Linux.call(
                         SystemCall.IOCTL,
                         listener,
@@ -76,7 +76,7 @@ public final class SeccompNotifier {
                 int copy = Linux.pidfdGetfd(handle, LAUNCHERS_FILTER);
                 if ((EPERM.is(copy) || ENOSYS.is(copy)) && ++refusals == MOST_REFUSALS) {
                     launcher.kill();
-                    String unused = launcher.awaitEnd();
+                    var _ = launcher.awaitEnd();
                     throw new HostException(
                             "take a descriptor of a child", "pidfd_getfd", Errno.ofRaw(copy));
                 }
@@ -139,7 +139,7 @@ public final class SeccompNotifier {
         ANSWER.putInt(SeccompNotifResp.ERROR, fails ? (int) result.raw() : 0);
         ANSWER.putInt(
                 SeccompNotifResp.FLAGS, result == BY_KERNEL ? SECCOMP_USER_NOTIF_FLAG_CONTINUE : 0);
-        int unused = Linux.ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, ANSWER);
+        var _ = Linux.ioctl(listener, SECCOMP_IOCTL_NOTIF_SEND, ANSWER);
     }
 
     /// Whether the kernel still waits for the answer: not if the thread is being killed.

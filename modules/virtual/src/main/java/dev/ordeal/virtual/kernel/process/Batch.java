@@ -156,7 +156,7 @@ public final class Batch {
             Event event =
                     CallEvents.ofMessage(program, connection, bytes, bytes.length, () -> bytes);
             if (event != null) {
-                var unused = program.events().report(event);
+                var _ = program.events().report(event);
             }
         }
         return socket.writeBytes(bytes);

@@ -119,7 +119,7 @@ final class BusyLoop {
     }
 
     private static byte @Nullable [] next(LinuxThread thread) {
-        long unused = Linux.call(SystemCall.PTRACE, PTRACE_SINGLESTEP, thread.hostTid, 0, 0);
+        var _ = Linux.call(SystemCall.PTRACE, PTRACE_SINGLESTEP, thread.hostTid, 0, 0);
         Ptrace.awaitStop(thread.hostTid);
         return Ptrace.stoppedAtStep() ? registers(thread) : null;
     }

@@ -38,7 +38,7 @@ final class CallWatch {
         Events events = program.events();
         stopped = null;
         if (passed != null) {
-            var unused = events.stop(passed, thread, null, null);
+            var _ = events.stop(passed, thread, null, null);
             passed = null;
             return true;
         }

@@ -68,8 +68,7 @@ final class Handover {
 
     /// Lets a thread leave its call as if it had not made it yet, and stop there.
     void stopBeforeCall(LinuxThread thread) {
-        long unused =
-                Linux.call(SystemCall.TGKILL, thread.process.hostPid, thread.hostTid, SIGSTOP);
+        var _ = Linux.call(SystemCall.TGKILL, thread.process.hostPid, thread.hostTid, SIGSTOP);
         if (thread.hasCalled()) {
             awaitSleep(thread);
             notifier.answer(thread.notification, ERESTARTNOINTR);
@@ -186,8 +185,7 @@ final class Handover {
     void stepBusyLoop(LinuxThread thread, BusyLoop loop) {
         if (thread.isToBePreempted) {
             thread.isToBePreempted = false;
-            long unused =
-                    Linux.call(SystemCall.TGKILL, thread.process.hostPid, thread.hostTid, SIGURG);
+            var _ = Linux.call(SystemCall.TGKILL, thread.process.hostPid, thread.hostTid, SIGURG);
         }
         if (loop.goesRound(thread)) {
             thread.retryIn(loop.pauseNanos());
@@ -214,7 +212,7 @@ final class Handover {
                     return true;
                 }
                 Ptrace.detachWithSignal(stops); // A signal came first, so the call failed.
-                boolean unused = awaitCall(thread);
+                var _ = awaitCall(thread);
                 return false;
             }
             waiting.pause(thread.hostTid, "finish " + thread.call);

@@ -227,7 +227,7 @@ public final class LinuxProcess {
     /// A thread that ends while ptrace has it stays until the tracer takes note, and so does its process.
     void reapThreads() {
         for (LinuxThread each : threads.values()) {
-            boolean unused = Ptrace.hasStopped(each.hostTid);
+            var _ = Ptrace.hasStopped(each.hostTid);
         }
     }
 

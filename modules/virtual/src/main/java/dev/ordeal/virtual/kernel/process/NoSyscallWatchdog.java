@@ -53,7 +53,7 @@ final class NoSyscallWatchdog {
                             + (toldSeconds < MOST_SECONDS ? " so far" : ""));
         }
         if (toldSeconds >= MOST_SECONDS) {
-            long unused = Linux.call(SystemCall.KILL, thread.process.hostPid, SIGKILL, 0);
+            var _ = Linux.call(SystemCall.KILL, thread.process.hostPid, SIGKILL, 0);
         }
     }
 

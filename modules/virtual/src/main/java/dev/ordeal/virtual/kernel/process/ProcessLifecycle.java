@@ -120,7 +120,7 @@ final class ProcessLifecycle {
         if (!handover.awaitCall(first)) {
             return;
         }
-        int unused = notifier.addFd(first.notification, SharedMemory.FILE, false, fd);
+        var _ = notifier.addFd(first.notification, SharedMemory.FILE, false, fd);
         handover.answer(first, BY_KERNEL);
         if (!handover.awaitCall(first)) {
             return;
@@ -275,7 +275,7 @@ final class ProcessLifecycle {
     private static void killOnHost(List<LinuxProcess> killed) {
         for (LinuxProcess each : killed) {
             if (!each.hasEnded(0)) {
-                long unused = Linux.call(SystemCall.KILL, each.hostPid, SIGKILL, 0);
+                var _ = Linux.call(SystemCall.KILL, each.hostPid, SIGKILL, 0);
             }
         }
         killed.reversed().forEach(ProcessLifecycle::awaitEnd); // Process 1 ends last.
@@ -284,7 +284,7 @@ final class ProcessLifecycle {
     private static void awaitEnd(LinuxProcess process) {
         process.awaitEnd();
         if (process.batch != null) {
-            int unused = process.batch.close();
+            var _ = process.batch.close();
         }
     }
 

@@ -24,7 +24,6 @@ import dev.ordeal.virtual.world.Events;
 import dev.ordeal.virtual.world.HostAddress;
 import dev.ordeal.virtual.world.Network;
 import dev.ordeal.virtual.world.Node;
-import dev.ordeal.virtual.world.Timers;
 import dev.ordeal.virtual.world.World;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -251,7 +250,7 @@ public abstract class Program extends Node {
     }
 
     public void after(long nanos, Runnable task) {
-        Timers.Timer unused = world.after(this, Math.max(0, nanos), task);
+        var _ = world.after(this, Math.max(0, nanos), task);
     }
 
     void ready(LinuxThread thread) {
@@ -335,7 +334,7 @@ public abstract class Program extends Node {
         namespace.commands.remove(this);
         output.flushLastLine();
         errors.flushLastLine();
-        String unused = launched.awaitEnd();
+        var _ = launched.awaitEnd();
         notifier.close();
         if (!isDead()) {
             world.crash(this);

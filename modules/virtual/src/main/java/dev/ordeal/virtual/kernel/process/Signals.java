@@ -55,7 +55,7 @@ public final class Signals {
                 .putLong(Siginfo.SI_VALUE, value);
         LinuxThread receiver = thread == 0 ? null : to.thread(thread);
         long from = INFORMATION.address;
-        long unused =
+        var _ =
                 receiver == null
                         ? Linux.call(SystemCall.RT_SIGQUEUEINFO, to.hostPid, signal, from)
                         : Linux.call(
@@ -127,8 +127,7 @@ public final class Signals {
 
     /// A program writes where nobody reads.
     void sendSigpipe(LinuxThread thread) {
-        long unused =
-                Linux.call(SystemCall.TGKILL, thread.process.hostPid, thread.hostTid, SIGPIPE);
+        var _ = Linux.call(SystemCall.TGKILL, thread.process.hostPid, thread.hostTid, SIGPIPE);
         thread.process.signalsSent++;
     }
 }

@@ -164,7 +164,7 @@ public final class ClockCalls {
     }
 
     private long childrensNanos(LinuxProcess parent) {
-        long unused = program.processes().forgetReaped();
+        var _ = program.processes().forgetReaped();
         return parent.childrensNanos;
     }
 }
