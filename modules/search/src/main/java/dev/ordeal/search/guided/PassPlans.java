@@ -4,6 +4,7 @@ import static dev.ordeal.search.strategy.Window.SECOND;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.DefinedFault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.Compaction;
 import dev.ordeal.nemesis.system.Explorable;
@@ -20,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /// Joins [rounds][PassRounds] to the tries of the [FirstPass], and estimates what they cost. A try begins with a load without faults. Its
@@ -92,6 +94,7 @@ record PassPlans(Space space, Swarm swarm, PassRounds rounds) {
         candidates.remove(victim);
         NodeId laterVictim = candidates.isEmpty() ? victim : rng.oneOf(candidates);
         List<Round> planned = new ArrayList<>();
+        List<Round> withTakeovers = new ArrayList<>();
         List<Round> afterTakeover = new ArrayList<>();
         // A transfer replaces the victim's data, so it would hide what an earlier round has
         // damaged.
@@ -100,16 +103,32 @@ record PassPlans(Space space, Swarm swarm, PassRounds rounds) {
             if (task instanceof PassTask.AtStep at && at.comesLast()) {
                 afterTakeover.add(rounds.plan(task, laterVictim, rng));
             } else {
-                planned.add(rounds.plan(task, victim, rng));
+                selectLeaderFor(task, victim, laterVictim)
+                        .ifPresent(leader -> withTakeovers.add(rounds.planTakeover(leader, rng)));
+                Round round = rounds.plan(task, victim, rng);
+                planned.add(round);
+                withTakeovers.add(round);
             }
         }
-        List<Round> withTakeover = new ArrayList<>(planned);
         if (tasks.stream().anyMatch(PassPlans::hitsVictim)) {
-            withTakeover.add(rounds.planTakeover(victim, rng));
+            withTakeovers.add(rounds.planTakeover(victim, rng));
         }
-        withTakeover.addAll(afterTakeover);
+        withTakeovers.addAll(afterTakeover);
         planned.addAll(afterTakeover);
-        return fitsInTime(withTakeover) ? withTakeover : planned;
+        return fitsInTime(withTakeovers) ? withTakeovers : planned;
+    }
+
+    /// Selects the node that must lead before a task, so that a user's fault at the leader or at a follower hits the victim. It is empty if
+    /// any node may lead, or the leader is fixed.
+    private Optional<NodeId> selectLeaderFor(PassTask task, NodeId victim, NodeId other) {
+        if (!rounds.elects() || !(task instanceof PassTask.WithFault(DefinedFault fault))) {
+            return Optional.empty();
+        }
+        return switch (fault.target()) {
+            case LEADER -> Optional.of(victim);
+            case FOLLOWER -> Optional.of(other);
+            case ONE, MINORITY, ALL -> Optional.empty();
+        };
     }
 
     private static boolean strikesTransfer(PassTask task) {

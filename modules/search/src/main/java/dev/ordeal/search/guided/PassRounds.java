@@ -9,6 +9,7 @@ import dev.ordeal.nemesis.fault.Chore;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.DefinedFault;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Takeover;
 import dev.ordeal.nemesis.fault.Trigger;
@@ -21,6 +22,8 @@ import dev.ordeal.workloads.workload.OperationMix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /// Plans single rounds for the [FirstPass]. Each activity is caused in the same way for its survey and for its experiments. Where it can,
@@ -38,6 +41,9 @@ record PassRounds(
         long recoveryNanos) {
     /// Enough operations that some writes succeed even if only the leader serves.
     static final int FEW_OPERATIONS = 30;
+
+    /// The number of seeds that are tried for one that makes a strike hit a given node.
+    private static final int MAX_SEEDS = 100;
 
     /// A round, whose times count from the moment at which the cluster should have recovered from the round before.
     record Round(String purpose, long lengthNanos, List<Load> loads, List<Strike> strikes) {}
@@ -138,8 +144,8 @@ record PassRounds(
             strike =
                     strike.triggeredBy(
                             new Trigger(fault == CallFault.FAIL ? "write *" : message, 1, false));
-        } else if (experiment.isOwn() && !fault.needs().contains(Control.LEADER)) {
-            strike = aimAt(victim, strike);
+        } else if (experiment.isOwn() && !fault.aimsAtTheLeader()) {
+            strike = chooseSeedToTarget(victim, strike, rng);
         }
         return new Round(
                 experiment.purpose(),
@@ -286,5 +292,30 @@ record PassRounds(
 
     private Strike aimAt(NodeId node, Strike strike) {
         return strike.aimAt(node, nodes);
+    }
+
+    /// Returns the strike of a user's fault or chore with a seed that selects this node as its target whenever another node leads. The target is
+    /// not fixed in the plan, because a fault for followers must never hit the leader.
+    private Strike chooseSeedToTarget(NodeId node, Strike strike, Rng rng) {
+        return LongStream.generate(rng::seed)
+                .limit(MAX_SEEDS)
+                .mapToObj(strike::withChoice)
+                .filter(seeded ->
+                        nodes.stream()
+                                .filter(leader -> !leader.equals(node))
+                                .allMatch(leader -> wouldTarget(seeded, node, leader)))
+                .findFirst()
+                .orElse(strike);
+    }
+
+    private boolean wouldTarget(Strike strike, NodeId node, NodeId leader) {
+        return strike.fault()
+                .aim(nodes, Optional.of(leader), new SplittableRandom(strike.choice()))
+                .map(course -> course.steps().getFirst().injection())
+                .filter(first ->
+                        first instanceof Injection.Steps steps
+                                ? steps.targets().contains(node)
+                                : first.centresOn(node))
+                .isPresent();
     }
 }
