@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.plan;
 
+import static dev.ordeal.nemesis.fault.Membership.TRANSFER;
+
 import dev.ordeal.checker.reach.Disruption.Kind;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.checker.reach.Premise;
@@ -24,6 +26,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -162,7 +165,19 @@ public final class ProbePlanner {
                                 system instanceof Membership members
                                         && members.whyNoTransfer().isEmpty())
                         .isPresent();
-        return transfers || absences.canTakeLeaderAway();
+        return (transfers && allowsTransfer()) || absences.canTakeLeaderAway();
+    }
+
+    /// Whether a probe may transfer the leadership: the system's `tolerates` does not turn that off, or the run has requested it anyway.
+    public boolean allowsTransfer() {
+        Map<String, Boolean> tolerates =
+                KnownSystems.named(spec.system())
+                        .map(system -> Explorable.of(system).tolerates())
+                        .orElse(Map.of());
+        return spec.faults().contains(TRANSFER)
+                || tolerates.getOrDefault(
+                        TRANSFER.kind() + ":" + TRANSFER.variant(),
+                        tolerates.getOrDefault(TRANSFER.kind(), true));
     }
 
     /// What the goal of the run says about mistakes.

@@ -223,7 +223,11 @@ final class CatchUpProbe {
 
         private CompletableFuture<Void> promoteAndRead(CatchUpChanges made) {
             Promotion.Means means =
-                    new Promotion.Means(absences, countTakeovers(), planner.killsAllNodes());
+                    new Promotion.Means(
+                            planner.allowsTransfer(),
+                            absences,
+                            countTakeovers(),
+                            planner.killsAllNodes());
             Promotion promotion =
                     new Promotion(cluster, calls, strikes, load, means, made::changeSpareKeyAt);
             return promotion

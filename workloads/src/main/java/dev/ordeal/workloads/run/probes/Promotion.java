@@ -20,7 +20,7 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
-/// Makes a node the leader: by a transfer of leadership if the system has one, and otherwise by a [Takeover] with the requested faults.
+/// Makes a node the leader: by a transfer of leadership if the system has one and allows it, and otherwise by a [Takeover] with the requested faults.
 /// Each step waits for an acknowledged write, so it does not depend on the system's timeouts.
 ///
 /// @param awaitWrite makes a change at one of the given nodes, and completes with whether one answered in time
@@ -41,7 +41,8 @@ record Promotion(
     ///
     /// @param takeovers how many it may try. One fails if a node that was left behind catches up before the election
     /// @param mayCrashMajority whether the user's faults crash a majority anyway, so that one crash may overlap the next
-    record Means(Absences absences, int takeovers, boolean mayCrashMajority) {}
+    record Means(
+            boolean allowsTransfer, Absences absences, int takeovers, boolean mayCrashMajority) {}
 
     /// Makes the node the leader, and runs a task while it leads. Completes with whether it did, when all faults are lifted.
     CompletableFuture<Boolean> runAsLeader(NodeId node, Supplier<CompletableFuture<Void>> task) {
@@ -63,7 +64,7 @@ record Promotion(
     }
 
     private CompletableFuture<Boolean> transferTo(NodeId node) {
-        if (cluster.whyUnsupported(Membership.TRANSFER).isPresent()) {
+        if (!means.allowsTransfer || cluster.whyUnsupported(Membership.TRANSFER).isPresent()) {
             return completedFuture(false);
         }
         Running strike = strikes.begin(Membership.TRANSFER, Course.of(Membership.transferTo(node)));
