@@ -192,6 +192,21 @@ final class SocketsIT {
     }
 
     @Test
+    void aProbeForUdpSegmentationFailsWithoutALineInTheLog() throws Exception {
+        machines.run(
+                start(
+                        "one",
+                        """
+                        try:
+                            socket(type=SOCK_DGRAM).setsockopt(IPPROTO_UDP, 103, 512)
+                        except OSError as failure:
+                            print(failure)
+                        """));
+
+        assertThat(machines.printed).containsExactly("[Errno 92] Protocol not available");
+    }
+
+    @Test
     void onlyWhoClosesFirstHoldsItsPortForAMinute() throws Exception {
         machines.run(
                 start(

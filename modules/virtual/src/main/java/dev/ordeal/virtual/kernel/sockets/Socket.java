@@ -146,6 +146,9 @@ public abstract class Socket extends FileDescription {
         if (option == null || option.use == SocketOption.Use.REFUSED) {
             return thread.refuse(describe(option, level, number), ENOPROTOOPT);
         }
+        if (option.use == SocketOption.Use.ABSENT) {
+            return ENOPROTOOPT;
+        }
         int room = thread.memory().i32(sizeAt);
         if (room < 0) {
             return EINVAL;
@@ -198,6 +201,9 @@ public abstract class Socket extends FileDescription {
         }
         if (option.use == SocketOption.Use.REFUSED) {
             return thread.refuse(describe(option, level, number), ENOPROTOOPT);
+        }
+        if (option.use == SocketOption.Use.ABSENT) {
+            return ENOPROTOOPT;
         }
         if (size < option.leastSize() || size > 4096) {
             return EINVAL;

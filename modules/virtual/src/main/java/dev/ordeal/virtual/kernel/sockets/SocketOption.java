@@ -115,7 +115,9 @@ public enum SocketOption {
     SO_ZEROCOPY(SOL_SOCKET, 60, 0, Use.REFUSED),
     TCP_ULP(IPPROTO_TCP, 31, 0, Use.REFUSED),
     TCP_INQ(IPPROTO_TCP, 36, 0, Use.REFUSED),
-    UDP_SEGMENT(IPPROTO_UDP, 103, 0, Use.REFUSED);
+
+    /// Netty and QUIC libraries try it at their start, to learn whether Linux has it.
+    UDP_SEGMENT(IPPROTO_UDP, 103, 0, Use.ABSENT);
 
     enum Use {
         /// A program can set it, and read it.
@@ -125,7 +127,9 @@ public enum SocketOption {
         /// It is kept, has no effect, and the log says so.
         IGNORED,
         /// Refused as by an older Linux, and the log says so: a program that relied on it would go wrong.
-        REFUSED
+        REFUSED,
+        /// Refused in the same way, but not logged: programs expect that, and the line would be taken for the cause of a later crash.
+        ABSENT
     }
 
     private static final Map<Long, SocketOption> ALL = new HashMap<>();
