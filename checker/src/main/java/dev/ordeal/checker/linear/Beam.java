@@ -93,6 +93,7 @@ final class Beam implements Resumable {
     private final Budget budget;
     private final Transitions<?> transitions;
     private final LearnedHints hints;
+    private final GrowingStates growth;
     private final Lanes lanes;
 
     /// The layers that can be returned to, from the one with the number `firstLayer` on.
@@ -130,6 +131,7 @@ final class Beam implements Resumable {
         transitions.enlargeCache();
         budget.steps(part.size());
         hints = new LearnedHints(part, transitions);
+        growth = new GrowingStates(transitions);
         lanes = new Lanes(part, transitions);
         misfits = new int[lanes.count()];
         furthest = new Prefix(new int[lanes.count()]);
@@ -256,6 +258,7 @@ final class Beam implements Resumable {
     private Prefix createChild(Prefix parent, int change, int state) {
         budget.step();
         transitions.addWork(Transitions.MEMO_WORK + lanes.count());
+        growth.countChange(parent.state, state);
         Prefix child = new Prefix(parent.positions.clone());
         child.used = parent.used;
         child.trail = parent.trail;
@@ -334,7 +337,7 @@ final class Beam implements Resumable {
         boolean fits = mayFit && transitions.probe(prefix.state, kind) != Transitions.NONE;
         if (fits) {
             hints.noteEnabler(operation, change);
-        } else if (transitions.knowsDeadEnds() && !transitions.neverFits(prefix.state, kind)) {
+        } else if (seemsToLeadTo(prefix.state, kind)) {
             prefix.promise += hints.gain(operation) / 2;
         }
         if (hints.soleEnabler(operation) != change) {
@@ -345,6 +348,13 @@ final class Beam implements Resumable {
         } else {
             prefix.score -= hints.loss(operation);
         }
+    }
+
+    /// Whether further changes can make a call fit that does not fit this state, by the model's word or else by a guess.
+    private boolean seemsToLeadTo(int state, int kind) {
+        return transitions.knowsDeadEnds()
+                ? !transitions.neverFits(state, kind)
+                : growth.canGrowIntoResult(state, kind);
     }
 
     /// Applies each of the last changes of a prefix again to its final state, and notes in the hints which waiting operations would then

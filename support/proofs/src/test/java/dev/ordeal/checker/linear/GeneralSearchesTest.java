@@ -9,9 +9,11 @@ import dev.ordeal.checker.linear.RandomHistories.Calls;
 import dev.ordeal.checker.linear.RandomHistories.Shape;
 import dev.ordeal.checker.model.Model;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /// Compares each general search with trying all orders. The models are random automata without hints, in which an operation often changes
@@ -71,6 +73,54 @@ class GeneralSearchesTest {
                 missed[0] +=
                         each.decide(Beam::new) instanceof Decision.Unfit && each.isValid ? 1 : 0);
         assertThat(missed[0]).isLessThan(HISTORIES / 50);
+    }
+
+    @Test
+    void theBeamOrdersTheAppendsOfManyClientsWithoutAHint() {
+        Model<String> text =
+                Model.of(
+                        "text",
+                        "",
+                        (state, call) ->
+                                call.f().equals("append")
+                                        ? Optional.of(state + call.argument() + ";")
+                                        : Optional.of(state).filter(call::couldAnswer));
+        Model<List<Object>> list =
+                Model.of(
+                        "list",
+                        List.of(),
+                        (state, call) ->
+                                call.f().equals("append")
+                                        ? Optional.of(
+                                                Stream.concat(
+                                                                state.stream(),
+                                                                Stream.of(call.argument()))
+                                                        .toList())
+                                        : Optional.of(state).filter(call::couldAnswer));
+        for (Model<?> model : List.of(text, list)) {
+            for (int seed = 0; seed < 3; seed++) {
+                History history =
+                        RandomHistories.of(
+                                model,
+                                RandomHistories.appendList(0),
+                                new Shape(15, 400, 0, 0),
+                                new SplittableRandom(seed));
+                Part part = Part.whole(history);
+
+                assertThat(new Beam(part, model, Bounds.defaults().start()).resume(5_000_000))
+                        .as("%s, seed %s", model.name(), seed)
+                        .isInstanceOfSatisfying(
+                                Decision.Linearizable.class,
+                                found ->
+                                        assertThat(
+                                                        Verifier.refute(
+                                                                part,
+                                                                model,
+                                                                found.order(),
+                                                                Bounds.defaults().start()))
+                                                .isEmpty());
+            }
+        }
     }
 
     @Test
