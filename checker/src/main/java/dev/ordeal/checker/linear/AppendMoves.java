@@ -277,7 +277,7 @@ final class AppendMoves {
         }
     }
 
-    /// Lists the operations of a prefix in their order. Each dropped change comes just before the reset that covers it.
+    /// Lists the operations of a prefix in their order. A change that no read has seen comes just before the put or delete that hides it.
     int[] collectOrder(AppendPrefix end) {
         Deque<Integer> order = new ArrayDeque<>();
         List<Integer> dropped = new ArrayList<>();

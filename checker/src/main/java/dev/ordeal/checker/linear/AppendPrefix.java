@@ -33,9 +33,10 @@ final class AppendPrefix {
     /// For each kind that has optional changes, how many of those have a place.
     int[] used;
 
-    /// A bit for each [open operation][Deadlines#listOpen]: whether it still needs a place, and whether it is a change that has one.
+    /// A bit for each [operation in flight][Deadlines#listOpen], which is set if it must still be added to the order.
     long[] owed = NO_BITS;
 
+    /// A bit for each operation in flight, which is set if it is a change that is already in the order.
     long[] spent = NO_BITS;
 
     /// Its [score][AppendScores], and the number of the sweep that has created it.

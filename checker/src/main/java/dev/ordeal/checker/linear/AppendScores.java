@@ -74,8 +74,8 @@ final class AppendScores {
         return trie.isReset(change) ? RESET_COST : APPEND_COST;
     }
 
-    /// The reads whose results extend each other share their appends. Each such chain needs a reset, except one that extends the
-    /// current state.
+    /// Estimates the cost of the changes that the next reads still need. Reads whose results extend each other share their appends. Each
+    /// such chain needs a put or a delete, except one that extends the current state.
     private int estimateFutureCost(AppendPrefix prefix) {
         int[] reads = listNearReads(prefix.level);
         work += reads.length;

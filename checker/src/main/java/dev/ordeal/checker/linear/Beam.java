@@ -350,7 +350,8 @@ final class Beam implements Resumable {
         }
     }
 
-    /// Whether further changes can make a call fit that does not fit this state, by the model's word or else by a guess.
+    /// Whether a call that the model refuses in this state may become possible after further changes. [Model#leadsTo] tells that if the
+    /// model has it; otherwise it is a guess.
     private boolean seemsToLeadTo(int state, int kind) {
         return transitions.knowsDeadEnds()
                 ? !transitions.neverFits(state, kind)

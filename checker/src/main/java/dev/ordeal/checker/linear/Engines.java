@@ -40,7 +40,8 @@ final class Engines {
     /// The work for each operation with which [Search] finishes a history in which it hardly ever goes back.
     private static final long SEARCH_PASS = 50;
 
-    /// The same for [PossibleStates] and a model with few states. A late violation then need not wait for an order of all before it.
+    /// The [work][Transitions#work] for each operation with which [PossibleStates] covers a whole history of a model with few states. Its
+    /// first turn is that long, so it can prove a late violation before the other searches have ordered all earlier operations.
     private static final long STATES_PASS = 300;
 
     static final Engine SEARCH =

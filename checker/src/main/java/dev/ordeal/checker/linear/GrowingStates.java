@@ -26,7 +26,10 @@ final class GrowingStates {
         }
     }
 
-    /// Whether further appends could turn a state into the result of this kind of call. It is false unless most changes have appended.
+    /// Whether a state is a proper prefix of what a call has returned, so that further appends could lead to that result. It is false
+    /// unless most changes have appended.
+    ///
+    /// @param kind the [number][CallKinds] of the call, which stands for its operation, argument and result
     boolean canGrowIntoResult(int state, int kind) {
         if (2 * appends <= changes) {
             return false;

@@ -253,7 +253,7 @@ final class ReadTrie {
         return readNodes[read];
     }
 
-    /// [#UNSEEN] for the root.
+    /// Returns the node of this value without its last element. The root has none, and gives [#UNSEEN].
     int parent(int node) {
         return parents.get(node);
     }
@@ -283,7 +283,7 @@ final class ReadTrie {
         return !isRead(operation) && changes.get(kinds[operation]).isReset;
     }
 
-    /// Returns the node after a change.
+    /// Returns the node of the value after an append, a put or a delete; [#UNSEEN] if no read begins with that value.
     int apply(int node, int change) {
         return walk(isReset(change) ? ROOT : node, paths.get(kinds[change]));
     }

@@ -360,7 +360,7 @@ final class Planner {
                 rng);
     }
 
-    /// Makes a drawn try brief, unless the user has set its length.
+    /// Ends the faults of a random plan after a few elections, and its load soon afterwards, unless the user has set `--time`.
     private Candidate shorten(Candidate plan, long electionNanos) {
         if (space.fixed().contains(Space.Part.TIME)) {
             return plan;

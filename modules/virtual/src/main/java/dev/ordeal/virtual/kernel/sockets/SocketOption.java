@@ -128,7 +128,7 @@ public enum SocketOption {
         IGNORED,
         /// Refused as by an older Linux, and the log says so: a program that relied on it would go wrong.
         REFUSED,
-        /// Refused in the same way, but not logged: programs expect that, and the line would be taken for the cause of a later crash.
+        /// Refused with `ENOPROTOOPT`, but not logged: programs expect that, and the line would be taken for the cause of a later crash.
         ABSENT
     }
 
