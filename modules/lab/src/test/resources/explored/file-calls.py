@@ -41,6 +41,7 @@ calls = {
     "copy_file_range": lambda: os.copy_file_range(source, create("copied"), 4, 0),
     "truncate": lambda: os.truncate("shortened", 0),
     "O_TRUNC": lambda: os.open("emptied", os.O_WRONLY | os.O_TRUNC),
+    "device": lambda: create("/dev/null"),
     "mkdir": lambda: os.mkdir("directory"),
     "rmdir": lambda: os.rmdir("removed"),
     "link": lambda: os.link("source", "linked"),

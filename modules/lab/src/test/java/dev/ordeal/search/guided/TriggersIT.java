@@ -227,6 +227,21 @@ final class TriggersIT {
     }
 
     @Test
+    void openingADeviceIsNoDiskCall() throws IOException {
+        Strike failure =
+                new Strike(0, 0, 700 * MILLI, Faults.named("fail call"), 1)
+                        .triggeredBy(new Trigger("create null", 1, false).ofStart());
+
+        Outcome run = run(planWithProgram("file-calls.py", "rename", failure));
+
+        assertThat(struck(run)).isEmpty();
+        assertThat(run.trace().events())
+                .extracting(Event::kind)
+                .contains("create source")
+                .doesNotContain("create null");
+    }
+
+    @Test
     void aTriggerComesInTheFirstStart() throws IOException {
         Outcome run =
                 run(

@@ -85,10 +85,12 @@ final class CallEvents {
         };
     }
 
+    /// Opening a device such as `/dev/null` is no event, even with `O_CREAT`: no disk is involved, so no disk error may hit it.
     private static @Nullable Event ofOpen(
             LinuxThread thread, long dirfd, long pathname, long flags) {
         if ((flags & O_CREAT) != 0) {
-            return ofPath(thread, "create", thread.memory().text(pathname));
+            String name = thread.memory().text(pathname);
+            return Paths.isKernels(name) ? null : ofPath(thread, "create", name);
         }
         return (flags & O_TRUNC) == 0 ? null : ofName("truncate", thread, dirfd, pathname);
     }
