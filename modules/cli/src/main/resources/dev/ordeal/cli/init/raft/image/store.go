@@ -183,6 +183,29 @@ func (s server) demote(id raft.ServerID, _ raft.ServerAddress) raft.Future {
 	return s.raft.DemoteVoter(id, 0, timeout)
 }
 
+// transfer makes a handler that transfers the leadership. If that has timed out, it refuses the same node for the rest of
+// the term. A second attempt can block the library for good, and this node would then refuse every request whenever it
+// leads: github.com/hashicorp/raft/issues/696.
+func (s server) transfer() handler {
+	var lock sync.Mutex
+	termOfTimeout := map[string]string{}
+	return func(w http.ResponseWriter, r *http.Request) response {
+		if !lock.TryLock() {
+			return response{http.StatusConflict, "another transfer is in progress"}
+		}
+		defer lock.Unlock()
+		target := r.FormValue("id")
+		if termOfTimeout[target] == s.raft.Stats()["term"] {
+			return response{http.StatusConflict, "a transfer to this node has timed out in this term"}
+		}
+		answer := administer(s.raft.LeadershipTransferToServer)(w, r)
+		if answer.body == "leadership transfer timeout" {
+			termOfTimeout[target] = s.raft.Stats()["term"]
+		}
+		return answer
+	}
+}
+
 func (s server) members(suffrage raft.ServerSuffrage) handler {
 	return func(w http.ResponseWriter, r *http.Request) response {
 		members := s.raft.GetConfiguration()
@@ -282,7 +305,7 @@ func main() {
 	route("/join", administer(s.join))
 	route("/remove", administer(s.remove))
 	route("/demote", administer(s.demote))
-	route("/transfer", administer(s.raft.LeadershipTransferToServer))
+	route("/transfer", s.transfer())
 	route("/voters", s.members(raft.Voter))
 	route("/learners", s.members(raft.Nonvoter))
 	route("/status", s.status)
