@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.NewJvm;
+import dev.ordeal.checker.history.Histories;
+import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.cli.Main;
 import dev.ordeal.virtual.kernel.Requirements;
 import dev.ordeal.workloads.execute.Cancellation;
@@ -86,6 +89,22 @@ final class VirtualRunIT {
         assertThat(out.toString())
                 .containsPattern("seed \\d+: violated: (cut-off node: .+; )?stale read of k");
         assertThat(history()).isEqualTo(first);
+    }
+
+    /// A node of our service buffers its record of applied entries for 20 ms, and is killed at the end of a simulation.
+    @Test
+    void nodesGetTimeToWriteTheirLastEntries() throws IOException {
+        String run =
+                "run register --cluster virtual --nodes 3 --time 1s --rate 20 --seed 1 --results ";
+
+        assertThat(ordeal((run + folder.resolve("results")).split(" ", -1)))
+                .as("%s%s", out, err)
+                .isZero();
+
+        History history = Histories.read(folder.resolve("results/latest/history.jsonl"));
+        long quietNanos =
+                history.enteredNanos(RunPhase.END) - history.returnedNanos(history.size() - 1);
+        assertThat(Duration.ofNanos(quietNanos)).isGreaterThan(Duration.ofMillis(200));
     }
 
     /// The client makes code that reads the processor's counter, and says that it has read this number.

@@ -55,6 +55,9 @@ public final class Healing {
 
     private static final long SLOW_AGREEMENT_NANOS = 3 * SECOND;
 
+    /// The time in which a node writes out its buffered records, also if its threads wake late.
+    private static final long FLUSH_NANOS = SECOND / 4;
+
     private final Scenario scenario;
     private final RunSpec spec;
     private final Workload workload;
@@ -138,7 +141,16 @@ public final class Healing {
                                 .thenCompose(caughtUp -> settleAndRead());
         return reads.thenCompose(
                         read -> probes == null ? completedFuture(null) : probes.probeKeys())
-                .thenCompose(read -> awaitAgreement(scheduler.nanos() + healingNanos));
+                .thenCompose(read -> awaitAgreement(scheduler.nanos() + healingNanos))
+                .thenCompose(agreed -> awaitNodeRecords());
+    }
+
+    /// Gives nodes that record their applied entries the time to write them out. A node that has only just caught up reports that in its
+    /// status first, and its record would end behind the others.
+    private CompletableFuture<Void> awaitNodeRecords() {
+        return spec.cluster() != RunSpec.ClusterKind.SIM && spec.nodesRecordElections()
+                ? polling.until(polling.patience(FLUSH_NANOS), () -> false).thenAccept(over -> {})
+                : completedFuture(null);
     }
 
     public void close() {
