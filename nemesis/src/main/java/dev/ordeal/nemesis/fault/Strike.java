@@ -3,7 +3,9 @@ package dev.ordeal.nemesis.fault;
 import dev.ordeal.nemesis.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -109,6 +111,11 @@ public record Strike(
                 id, atNanos, durationNanos, fault, seed, course, moment, trigger, primary);
     }
 
+    /// Draws the course that its seed selects among these nodes while this one leads. It is empty if the fault is impossible there.
+    public Optional<Course> drawCourse(List<NodeId> nodes, Optional<NodeId> leader) {
+        return fault.aim(nodes, leader, new SplittableRandom(choice));
+    }
+
     /// Returns its course if it has one. Otherwise it draws one that hits this node, or any course if the fault cannot hit that node.
     public Optional<Course> drawCourseAt(NodeId node, List<NodeId> nodes) {
         if (course != null) {
@@ -127,5 +134,27 @@ public record Strike(
     /// these nodes.
     public Strike aimAt(NodeId node, List<NodeId> nodes) {
         return drawCourseAt(node, nodes).map(drawn -> resolved(atNanos, drawn)).orElse(this);
+    }
+
+    /// Returns this strike with the first of these seeds that makes it target a node whenever another one leads; unchanged if none does.
+    /// Unlike [#aimAt], it leaves the choice to the run, because a fault for followers must never hit the leader.
+    public Strike reseedToTarget(NodeId node, List<NodeId> nodes, LongStream seeds) {
+        return seeds.mapToObj(this::withChoice)
+                .filter(seeded ->
+                        nodes.stream()
+                                .filter(leader -> !leader.equals(node))
+                                .allMatch(leader -> seeded.wouldTarget(node, nodes, leader)))
+                .findFirst()
+                .orElse(this);
+    }
+
+    private boolean wouldTarget(NodeId node, List<NodeId> nodes, NodeId leader) {
+        return drawCourse(nodes, Optional.of(leader))
+                .map(drawn -> drawn.steps().getFirst().injection())
+                .filter(first ->
+                        first instanceof Injection.Steps steps
+                                ? steps.targets().contains(node)
+                                : first.centresOn(node))
+                .isPresent();
     }
 }

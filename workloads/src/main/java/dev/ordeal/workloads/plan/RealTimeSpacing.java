@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /// Spreads a succession of strikes out for a cluster that runs in real time, and drops those that no longer fit. After each strike,
@@ -125,7 +124,7 @@ final class RealTimeSpacing {
     private long restartNanos(Strike strike) {
         Optional<NodeId> anyLeader = Optional.of(nodes.getFirst());
         int restarts =
-                strike.fault().aim(nodes, anyLeader, new SplittableRandom(strike.choice())).stream()
+                strike.drawCourse(nodes, anyLeader).stream()
                         .flatMap(course -> course.steps().stream())
                         .filter(RealTimeSpacing::endsStrikeWithRestart)
                         .mapToInt(step -> step.injection().nodes().size())

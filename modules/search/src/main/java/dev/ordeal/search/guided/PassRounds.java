@@ -9,7 +9,6 @@ import dev.ordeal.nemesis.fault.Chore;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.DefinedFault;
 import dev.ordeal.nemesis.fault.Fault;
-import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Takeover;
 import dev.ordeal.nemesis.fault.Trigger;
@@ -22,7 +21,6 @@ import dev.ordeal.workloads.workload.OperationMix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -145,7 +143,9 @@ record PassRounds(
                     strike.triggeredBy(
                             new Trigger(fault == CallFault.FAIL ? "write *" : message, 1, false));
         } else if (experiment.isOwn() && !fault.aimsAtTheLeader()) {
-            strike = chooseSeedToTarget(victim, strike, rng);
+            strike =
+                    strike.reseedToTarget(
+                            victim, nodes, LongStream.generate(rng::seed).limit(MAX_SEEDS));
         }
         return new Round(
                 experiment.purpose(),
@@ -292,30 +292,5 @@ record PassRounds(
 
     private Strike aimAt(NodeId node, Strike strike) {
         return strike.aimAt(node, nodes);
-    }
-
-    /// Returns the strike of a user's fault or chore with a seed that selects this node as its target whenever another node leads. The target is
-    /// not fixed in the plan, because a fault for followers must never hit the leader.
-    private Strike chooseSeedToTarget(NodeId node, Strike strike, Rng rng) {
-        return LongStream.generate(rng::seed)
-                .limit(MAX_SEEDS)
-                .mapToObj(strike::withChoice)
-                .filter(seeded ->
-                        nodes.stream()
-                                .filter(leader -> !leader.equals(node))
-                                .allMatch(leader -> wouldTarget(seeded, node, leader)))
-                .findFirst()
-                .orElse(strike);
-    }
-
-    private boolean wouldTarget(Strike strike, NodeId node, NodeId leader) {
-        return strike.fault()
-                .aim(nodes, Optional.of(leader), new SplittableRandom(strike.choice()))
-                .map(course -> course.steps().getFirst().injection())
-                .filter(first ->
-                        first instanceof Injection.Steps steps
-                                ? steps.targets().contains(node)
-                                : first.centresOn(node))
-                .isPresent();
     }
 }

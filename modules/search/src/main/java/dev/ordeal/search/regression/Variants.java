@@ -18,7 +18,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
 /// The plans around a finding. A shrunk plan fits one build of a program exactly: who leads, how long an election takes, which request is in
@@ -148,11 +147,7 @@ final class Variants implements PlanSource {
         if (strike.course() != null || strike.trigger() != null || strike.moment() != null) {
             return strike;
         }
-        return strike.fault()
-                .aim(
-                        services.nodes(),
-                        recorded.leader().map(NodeId::new),
-                        new SplittableRandom(strike.choice()))
+        return strike.drawCourse(services.nodes(), recorded.leader().map(NodeId::new))
                 .map(course -> strike.resolved(strike.atNanos(), course))
                 .orElse(strike);
     }

@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +37,7 @@ record LateStrikes(Scenario plan) {
     /// Late messages need no leader, so the plan alone decides what such a strike chooses.
     private @Nullable Course courseOf(Strike strike) {
         return strike.course() == null && strike.fault().needs().contains(Control.DELAY_MESSAGES)
-                ? strike.fault()
-                        .aim(
-                                plan.spec().services().nodes(),
-                                Optional.empty(),
-                                new SplittableRandom(strike.choice()))
-                        .orElse(null)
+                ? strike.drawCourse(plan.spec().services().nodes(), Optional.empty()).orElse(null)
                 : strike.course();
     }
 

@@ -30,11 +30,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -433,10 +431,8 @@ public final class Strikes {
                         ? completedFuture(reached)
                         : findLeader(strike, scheduler.nanos() + LEADER_BOUND);
         return target.thenCompose(leader -> {
-            RandomGenerator random = new SplittableRandom(strike.choice());
             Optional<Course> course =
-                    strike.fault()
-                            .aim(listTargets(strike), leader, random)
+                    strike.drawCourse(listTargets(strike), leader)
                             .map(drawn -> prober.aim(strike, drawn, leader));
             boolean lacksLeader = leader.isEmpty() && needsLeader(strike);
             String why =
