@@ -1,6 +1,8 @@
 package dev.ordeal.search;
 
 import dev.ordeal.nemesis.system.OwnLoad;
+import dev.ordeal.search.guided.Space;
+import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.TestSpec;
 import dev.ordeal.workloads.workload.DescribedWorkload;
@@ -8,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Set;
 
 /// The runs in virtual time that the tests of the search plan. None of them is started.
 public final class Specs {
@@ -15,6 +18,17 @@ public final class Specs {
 
     public static RunSpec ofRegisters(String system, int nodes) {
         return of(system, nodes).spec();
+    }
+
+    /// The space of a search with the number of nodes of this run, and all faults that its system tolerates.
+    public static Space toSpace(RunSpec spec) {
+        return new Space(
+                spec.with(Tolerance.faults(spec)),
+                RunRules.DEFAULT,
+                Set.of(Space.Part.NODES),
+                /* pace= */ null,
+                /* disk= */ null,
+                /* around= */ null);
     }
 
     public static RunSpec ofOperations(Path description, int nodes) {

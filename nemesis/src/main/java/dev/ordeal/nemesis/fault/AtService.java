@@ -10,6 +10,11 @@ import java.util.random.RandomGenerator;
 
 /// A fault that hits only the nodes of one service, or one node: `pause one:api`. A partition cuts them off from all other nodes.
 public record AtService(Fault fault, String service) implements Fault {
+    /// Returns a fault without the service at which it is aimed, if any.
+    public static Fault unwrap(Fault fault) {
+        return fault instanceof AtService aimed ? aimed.fault() : fault;
+    }
+
     @Override
     public Optional<Course> aim(
             List<NodeId> nodes, Optional<NodeId> leader, RandomGenerator random) {

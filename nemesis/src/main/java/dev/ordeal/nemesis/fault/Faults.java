@@ -247,14 +247,12 @@ public final class Faults {
 
     /// Whether a system defines this fault, or it is one of its chores.
     public static boolean isOwn(Fault fault) {
-        return fault.kind().equals(Chore.KIND)
-                || (fault instanceof AtService aimed ? aimed.fault() : fault)
-                        instanceof DefinedFault;
+        return fault.kind().equals(Chore.KIND) || AtService.unwrap(fault) instanceof DefinedFault;
     }
 
     /// How `--faults` names a fault of a system: `failover`, `chore:compact`.
     private static String typedName(Fault own) {
-        Fault plain = own instanceof AtService aimed ? aimed.fault() : own;
+        Fault plain = AtService.unwrap(own);
         return plain instanceof Chore ? Chore.KIND + ":" + plain.variant() : plain.kind();
     }
 

@@ -20,8 +20,7 @@ public record Membership(MembershipChange change) implements OwnFault {
 
     /// Whether this is a fault of this kind, perhaps aimed at one node, that removes or demotes members.
     public static boolean takesVotes(Fault fault) {
-        return (fault instanceof AtService aimed ? aimed.fault() : fault)
-                        instanceof Membership(MembershipChange change)
+        return AtService.unwrap(fault) instanceof Membership(MembershipChange change)
                 && change.takesVotes();
     }
 

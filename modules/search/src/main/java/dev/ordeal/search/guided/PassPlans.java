@@ -4,7 +4,9 @@ import static dev.ordeal.search.strategy.Window.SECOND;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.DefinedFault;
+import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.Compaction;
 import dev.ordeal.nemesis.system.Explorable;
@@ -121,7 +123,9 @@ record PassPlans(Space space, Swarm swarm, PassRounds rounds) {
     /// Selects the node that must lead before a task, so that a user's fault at the leader or at a follower hits the victim. It is empty if
     /// any node may lead, or the leader is fixed.
     private Optional<NodeId> selectLeaderFor(PassTask task, NodeId victim, NodeId other) {
-        if (!rounds.elects() || !(task instanceof PassTask.WithFault(DefinedFault fault))) {
+        if (!rounds.elects()
+                || !(task instanceof PassTask.WithFault(Fault aimed)
+                        && AtService.unwrap(aimed) instanceof DefinedFault fault)) {
             return Optional.empty();
         }
         return switch (fault.target()) {

@@ -105,7 +105,7 @@ record MilderFaults(Scenario plan, List<Fault> tolerated) {
         if ((isInStart && !isKill) || (kind.equals("partition") && plan.spec().nodes() == 1)) {
             return Optional.empty();
         }
-        Fault harsh = strike.fault() instanceof AtService aimed ? aimed.fault() : strike.fault();
+        Fault harsh = AtService.unwrap(strike.fault());
         String service = strike.fault() instanceof AtService aimed ? aimed.service() : null;
         return Stream.of(harsh.variant(), "one")
                 .flatMap(variant ->

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.search.Specs;
-import dev.ordeal.search.Tolerance;
 import dev.ordeal.search.application.Measurements;
 import dev.ordeal.search.application.Share;
 import dev.ordeal.search.coverage.Activity;
@@ -117,14 +116,7 @@ final class FirstPassTest {
     }
 
     private static Space newSpace() {
-        RunSpec spec = Specs.ofRegisters("etcd", 3);
-        return new Space(
-                spec.with(Tolerance.faults(spec)),
-                RunRules.DEFAULT,
-                Set.of(Space.Part.NODES),
-                null,
-                null,
-                null);
+        return Specs.toSpace(Specs.ofRegisters("etcd", 3));
     }
 
     @Test

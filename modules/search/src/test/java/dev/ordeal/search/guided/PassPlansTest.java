@@ -5,21 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.DefinedFault;
+import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Target;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.Specs;
-import dev.ordeal.search.Tolerance;
-import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,24 +29,20 @@ final class PassPlansTest {
     private final RunSpec spec = Specs.ofRegisters("etcd", 3);
     private final List<NodeId> nodes = spec.services().nodes();
 
-    /// Plans the try with the experiment of a user's fault, whose steps also disrupt other nodes than its target.
-    private Scenario planTry(Target target, boolean elects, long seed) {
-        DefinedFault fault =
-                new DefinedFault(
-                        "compact",
-                        target,
-                        Set.of(Control.STEPS),
-                        List.of(),
-                        /* disruptsOthers= */ true,
-                        /* effect= */ null);
-        Space space =
-                new Space(
-                        spec.with(Tolerance.faults(spec)),
-                        RunRules.DEFAULT,
-                        Set.of(Space.Part.NODES),
-                        null,
-                        null,
-                        null);
+    /// Defines a user's fault whose steps also disrupt other nodes than its target.
+    private static DefinedFault defineFault(Target target) {
+        return new DefinedFault(
+                "compact",
+                target,
+                Set.of(Control.STEPS),
+                List.of(),
+                /* disruptsOthers= */ true,
+                /* effect= */ null);
+    }
+
+    /// Plans the try with the experiment of this fault.
+    private Scenario planTry(Fault fault, boolean elects, long seed) {
+        Space space = Specs.toSpace(spec);
         PassRounds rounds = new PassRounds(nodes, space.faults(3), SECOND, elects);
         return new PassPlans(space, new Swarm(space), rounds)
                 .plan(List.of(new PassTask.WithFault(fault)), Rng.of(seed, 0))
@@ -70,8 +65,7 @@ final class PassPlansTest {
                         .findFirst()
                         .orElseThrow();
         Injection first =
-                strike.fault()
-                        .aim(nodes, Optional.of(leader), new SplittableRandom(strike.choice()))
+                strike.drawCourse(nodes, Optional.of(leader))
                         .orElseThrow()
                         .steps()
                         .getFirst()
@@ -83,7 +77,7 @@ final class PassPlansTest {
     @EnumSource(Target.class)
     void aFaultOfTheUserHitsTheNodeThatLeadsAtTheEnd(Target target) {
         for (long seed = 0; seed < 10; seed++) {
-            Scenario plan = planTry(target, /* elects= */ true, seed);
+            Scenario plan = planTry(defineFault(target), /* elects= */ true, seed);
             List<NodeId> leaders = listTakeovers(plan);
 
             assertThat(leaders)
@@ -92,10 +86,18 @@ final class PassPlansTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"LEADER", "FOLLOWER"})
+    void aTakeoverAlsoPrecedesAFaultThatIsAimedAtAService(Target target) {
+        Fault aimed = new AtService(defineFault(target), "n2");
+
+        assertThat(listTakeovers(planTry(aimed, /* elects= */ true, 1))).hasSize(2);
+    }
+
     @Test
     void aFixedLeaderIsNotReplacedBeforeTheFault() {
         assertThat(
-                        planTry(Target.LEADER, /* elects= */ false, 1)
+                        planTry(defineFault(Target.LEADER), /* elects= */ false, 1)
                                 .laterRounds()
                                 .getFirst()
                                 .purpose())
