@@ -149,7 +149,7 @@ public final class Healing {
     /// status first, and its record would end behind the others.
     private CompletableFuture<Void> awaitNodeRecords() {
         return spec.cluster() != RunSpec.ClusterKind.SIM && spec.nodesRecordElections()
-                ? polling.until(polling.patience(FLUSH_NANOS), () -> false).thenAccept(over -> {})
+                ? idle(FLUSH_NANOS)
                 : completedFuture(null);
     }
 
@@ -231,8 +231,13 @@ public final class Healing {
     private CompletableFuture<?> waitToSettle() {
         // Polling is part of the schedule that stored plans repeat.
         return !cluster.sleepsWhenIdle() && settle.equals(Patience.settle(spec, RunRules.DEFAULT))
-                ? polling.until(polling.patience(settle.toNanos()), () -> false)
+                ? idle(settle.toNanos())
                 : FinalRounds.sleep(cluster, settle);
+    }
+
+    /// Lets some time pass, in the steps in which the run polls.
+    private CompletableFuture<Void> idle(long nanos) {
+        return polling.until(polling.patience(nanos), () -> false).thenAccept(over -> {});
     }
 
     /// Returns the nodes through which every key must be read; empty if any node may answer a final read.
