@@ -51,6 +51,10 @@ record BenchmarkProgram(String name, String workload, String description, List<S
 
     private static final Pattern BUG = Pattern.compile("(?m)^ *// BUG (\\S+)$");
 
+    static BenchmarkProgram named(String name) {
+        return ALL.stream().filter(program -> program.name.equals(name)).findFirst().orElseThrow();
+    }
+
     List<String> bugs() {
         return Stream.concat(
                         Stream.of(NONE),

@@ -46,11 +46,7 @@ final class LateMessagesIT {
     }
 
     private Path describe(String program, String bug) throws IOException {
-        return BenchmarkProgram.ALL.stream()
-                .filter(each -> each.name().equals(program))
-                .findFirst()
-                .orElseThrow()
-                .describe(bug, folder);
+        return BenchmarkProgram.named(program).describe(bug, folder);
     }
 
     private Path chainTolerating(String faults) throws IOException {

@@ -32,11 +32,7 @@ final class LeaderTransferIT {
                     """)
     void theProbeFollowsTolerates(String tolerates, boolean transfers) throws Exception {
         Path description =
-                BenchmarkProgram.ALL.stream()
-                        .filter(program -> program.name().equals("members"))
-                        .findFirst()
-                        .orElseThrow()
-                        .describe(BenchmarkProgram.NONE, folder);
+                BenchmarkProgram.named("members").describe(BenchmarkProgram.NONE, folder);
         Files.writeString(description, "tolerates: " + tolerates, APPEND);
 
         assertThat(NewJvm.ordeal(folder, List.of((RUN + description).split(" "))))

@@ -27,7 +27,7 @@ final class LoggedRaftIT {
     @TempDir private Path folder;
 
     private String run(String bug, String... options) throws Exception {
-        Path description = BenchmarkProgram.ALL.getFirst().describe(bug, folder);
+        Path description = BenchmarkProgram.named("raft").describe(bug, folder);
         Files.writeString(
                 description,
                 Files.readString(description).replace("{BUG:", "{LOG_ENTRIES: \"1\", BUG:")
