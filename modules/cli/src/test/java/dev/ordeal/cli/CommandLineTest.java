@@ -245,7 +245,7 @@ final class CommandLineTest {
                 .singleElement()
                 .asString()
                 .startsWith("ordeal: the process cluster cannot inject network reorder: ")
-                .contains("--cluster sim");
+                .contains("--cluster virtual");
         try (Stream<Path> runs = Files.list(results.resolve("runs"))) {
             assertThat(runs).isEmpty();
         }

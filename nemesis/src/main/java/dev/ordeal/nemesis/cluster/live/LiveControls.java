@@ -20,7 +20,9 @@ import java.util.function.Function;
 
 /// Which controls a live cluster offers. They depend on the tested system and on what runs the nodes.
 record LiveControls(TestedSystem system, NodeHost host) {
-    private static final String OR_SIMULATE = ", or simulate the cluster with --cluster sim";
+    /// It does not name `sim`, which runs only systems that are written for it.
+    private static final String OR_SIMULATE = ", or simulate the cluster with --cluster virtual";
+
     private static final String OF_COMPOSE_FILES =
             "list them under compose.data_files in ordeal.yaml";
     private static final String OR_REPEAT_DATAGRAMS =
@@ -53,11 +55,8 @@ record LiveControls(TestedSystem system, NodeHost host) {
                                                     + DescribedInJava.formatTolerance(
                                                             system, "network:duplicate", true)
                                             : why);
-            case POWER, FILL_DISK, SLOW_DISK ->
+            case POWER, FILL_DISK, SLOW_DISK, FAIL_SYNC ->
                     host.whyNoDisks().map(why -> why + ", so use kill" + OR_SIMULATE);
-            case FAIL_SYNC ->
-                    host.whyNoDisks()
-                            .map(why -> why + ", so use kill, or disk:full with --cluster sim");
             case DAMAGE_DISK ->
                     lacking(DurableFiles.class, "promise to notice damaged files")
                             .map(why -> why + ", so use file:flip");
