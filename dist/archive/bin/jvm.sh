@@ -1,6 +1,9 @@
 # How the launchers of the release archive and of a checkout start the JVM. They set home, jdk and jdk_full (25.0.1) first.
 # shellcheck shell=sh disable=SC2034,SC2154
 
+# Without a locale, as in most containers and cron jobs, Java cannot open a file whose name is not ASCII.
+export LANG="${LANG:-C.UTF-8}"
+
 # The JVM warns about features that Netty, protobuf, JNA and JLine use.
 quiet='--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow'
 # Histories and simulations are many small objects.

@@ -2,6 +2,7 @@ package dev.ordeal.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.NewJvm;
 import dev.ordeal.nemesis.cluster.Command;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,11 +15,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the script `ordeal`, which builds before the first command, and that of the release archive.
 @Tag("landing")
 final class LauncherIT {
     private static final Path BIN = Path.of("dist/archive/bin");
+    private static final String JVM_SCRIPT =
+            Path.of("../..").resolve(BIN).resolve("jvm.sh").toAbsolutePath().toString();
 
     @TempDir Path folder;
 
@@ -130,6 +135,43 @@ final class LauncherIT {
                 .doesNotContain("TieredStopAtLevel=1");
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', gr\\303\\266sse.jsonl", "LC_ALL=C, history.jsonl"})
+    void textBeyondAsciiSurvivesWithoutAUtf8Locale(String locale, String escapedName)
+            throws Exception {
+        Files.writeString(
+                folder.resolve("written"),
+                """
+                {"process":0,"type":"invoke","f":"read","key":"größe"}
+                {"process":0,"type":"ok","f":"read","key":"größe","value":"é"}
+                """);
+        // The shell names the file, because this JVM may have no locale either.
+        String script =
+                """
+                home=. jdk=$1 jdk_full=25 file=$(printf "$3")
+                unset LANG LC_ALL LC_CTYPE
+                [ -z "$4" ] || export "$4"
+                mv written "$file" && . "$0" && start "$2" none check "$file" --model register --json
+                """;
+        Process shell =
+                new ProcessBuilder(
+                                "sh",
+                                "-c",
+                                script,
+                                JVM_SCRIPT,
+                                System.getProperty("java.home"),
+                                NewJvm.ORDEAL_JAR.toString(),
+                                escapedName,
+                                locale)
+                        .directory(folder.toFile())
+                        .redirectErrorStream(true)
+                        .start();
+
+        assertThat(NewJvm.outputOf(shell))
+                .contains("phantom read of größe: process 0 read é")
+                .endsWith("exit code 1");
+    }
+
     /// The flags of the JVM that the launcher starts for a command, if this variable has these options.
     private static String jvmFlags(String command, String variable, String options)
             throws IOException {
@@ -139,9 +181,8 @@ final class LauncherIT {
                 ORDEAL_JAVA_OPTS="$ORDEAL_JAVA_OPTS -XX:+PrintCommandLineFlags -version"
                 . "$0" && start . none "$2"
                 """;
-        String jvmScript = Path.of("../..").resolve(BIN).resolve("jvm.sh").toString();
         String jdk = System.getProperty("java.home");
-        ProcessBuilder shell = new ProcessBuilder("sh", "-c", script, jvmScript, jdk, command);
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", script, JVM_SCRIPT, jdk, command);
         shell.environment().remove("ORDEAL_JAVA_OPTS");
         shell.environment().put(variable, options);
         return Command.run(shell).said();

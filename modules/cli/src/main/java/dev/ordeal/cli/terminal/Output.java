@@ -1,5 +1,7 @@
 package dev.ordeal.cli.terminal;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.Secrets;
 import java.io.Console;
@@ -11,12 +13,13 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
 /// Standard output or standard error. It masks known secrets, and makes control characters visible, so that no name or value reaches the terminal as a command.
+/// It writes UTF-8 in every locale, because ASCII would turn users' keys, and the marks of tested and untested mistakes alike, into `?`.
 public final class Output extends PrintWriter {
     /// The width of a line without a terminal, or if the terminal does not report one.
     public static final int WIDTH = 120;
 
     public Output(PrintStream stream) {
-        super(new OutputStreamWriter(stream, stream.charset()), true);
+        super(new OutputStreamWriter(stream, UTF_8), true);
     }
 
     /// Whether standard output is a terminal.
