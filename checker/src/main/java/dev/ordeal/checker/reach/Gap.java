@@ -64,7 +64,10 @@ public sealed interface Gap {
             NO_FAILOVER,
 
             /// The other nodes did not serve while one was isolated, although the run has seen a failover at another time.
-            NO_SERVICE
+            NO_SERVICE,
+
+            /// An isolated node kept serving, and the nodes sent nothing into most cuts, so they seem to have another way to each other.
+            LEAKY_CUTS
         }
     }
 }

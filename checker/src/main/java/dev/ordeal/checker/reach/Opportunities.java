@@ -44,17 +44,29 @@ final class Opportunities {
     /// How long a follower must have been cut off to miss its leader: as long as the quickest failover took.
     private final long leaderMissedNanos;
 
+    /// Whether the nodes sent nothing into most of the cuts that isolated one, although they acknowledged writes meanwhile.
+    private final boolean wereMostCutsIdle;
+
     private boolean hasAnsweredSetIfAbsent;
     private boolean hasBypassedNode;
 
     /// @param outages those of the strikes that the system has felt
+    /// @param idleCuts those of the strikes over whose links the nodes sent nothing
     Opportunities(
-            History history, Probing probing, Calls calls, List<Outage> outages, int lostNodes) {
+            History history,
+            Probing probing,
+            Calls calls,
+            List<Outage> outages,
+            List<Outage> idleCuts,
+            int lostNodes) {
         this.canSpareNode = 2 * (probing.nodes().size() - lostNodes - 1) > probing.nodes().size();
         this.history = history;
         this.probing = probing;
         this.isolations =
                 outages.stream().filter(outage -> outage.disruption().kind().isolates()).toList();
+        this.wereMostCutsIdle =
+                idleCuts.stream().filter(Outage::didOthersWrite).count()
+                        > isolations.stream().filter(outage -> !outage.isPause()).count();
         this.leaderMissedNanos =
                 Math.max(
                         Reach.MIN_ISOLATION_NANOS,
@@ -274,9 +286,18 @@ final class Opportunities {
         return mayLackFollower
                         || mayLackKind
                         || lacksRequestedCut(mistake)
+                        || isHiddenByLeakyCuts(mistake)
                         || !holds(Premise.IS_JUDGED, mistake)
                 ? 0
                 : counts.getOrDefault(mistake, 0L);
+    }
+
+    /// Whether this mistake needs an isolation, and the nodes seem to get around the cuts, as when they bypass the proxies. A success at
+    /// an isolated node then does not show that its client has asked another, and the test can be repaired.
+    private boolean isHiddenByLeakyCuts(Mistake mistake) {
+        return hasBypassedNode
+                && wereMostCutsIdle
+                && mistake.premises().contains(Premise.CLIENTS_STAY);
     }
 
     /// Whether only pauses have tested this mistake, although a requested fault can cut the node off. A node that resumes soon hears
@@ -342,7 +363,7 @@ final class Opportunities {
             case CHOOSES_OPERATIONS -> !UnprobedLoad.isIn(history);
             case IS_JUDGED -> !probing.unjudged().contains(mistake);
             case CAN_SPARE_NODE -> canSpareNode;
-            case CLIENTS_STAY -> !hasBypassedNode;
+            case CLIENTS_STAY -> !hasBypassedNode || isHiddenByLeakyCuts(mistake);
             case SETS_IF_ABSENT -> hasAnsweredSetIfAbsent;
         };
     }
@@ -361,6 +382,9 @@ final class Opportunities {
         if (!mistake.premises().contains(Premise.HAS_REPLICAS)
                 || Mistake.OF_CATCH_UP.contains(mistake)) {
             return Gap.NoOpportunity.Reason.PROBE_FAILED;
+        }
+        if (isHiddenByLeakyCuts(mistake)) {
+            return Gap.NoOpportunity.Reason.LEAKY_CUTS;
         }
         boolean needsLeader = mistake.premises().contains(Premise.FAILS_OVER);
         boolean didOthersWrite =

@@ -149,7 +149,7 @@ public final class Reach {
         if (strike.endedNanos() == Long.MAX_VALUE && !strike.links().isEmpty()) {
             return Optional.of(Obstacle.notFelt("the record ends before it was lifted"));
         }
-        if (strike.impact().traffic() == StrikeImpact.Traffic.IDLE) {
+        if (metNoTraffic(strike)) {
             return Optional.of(
                     new Obstacle(
                             Obstacle.Cause.NOT_FELT,
@@ -164,6 +164,10 @@ public final class Reach {
         return wereDown
                 ? Optional.of(Obstacle.notFelt("its nodes were already down"))
                 : Optional.empty();
+    }
+
+    private static boolean metNoTraffic(StrikeRecord strike) {
+        return strike.impact().traffic() == StrikeImpact.Traffic.IDLE;
     }
 
     private boolean isDown(String node, long fromNanos, long toNanos) {
@@ -283,13 +287,14 @@ public final class Reach {
 
     private Opportunities opportunities() {
         if (opportunities == null) {
+            Outages outages = new Outages(history, goal.probing(), all, leaders);
             opportunities =
                     new Opportunities(
                             history,
                             goal.probing(),
                             all,
-                            new Outages(history, goal.probing(), all, leaders)
-                                    .findAll(listFeltStrikes()),
+                            outages.findAll(listFeltStrikes()),
+                            outages.findAll(records.stream().filter(Reach::metNoTraffic).toList()),
                             gone.size());
         }
         return opportunities;

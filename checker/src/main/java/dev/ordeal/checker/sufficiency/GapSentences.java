@@ -109,6 +109,10 @@ final class GapSentences {
                             untested
                                     + ", because the other nodes served no write while one was isolated",
                             overload == null ? "read their logs" : overload.advice());
+            case LEAKY_CUTS ->
+                    join(
+                            untested + ", because the nodes seem to bypass the proxies",
+                            "use --cluster netns or virtual");
             case PROBE_FAILED ->
                     join(
                             untested + explainProbe(lack.mistake()),

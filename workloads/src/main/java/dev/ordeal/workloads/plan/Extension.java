@@ -141,8 +141,10 @@ public record Extension(List<Strike> strikes, long lengthNanos, List<Integer> ca
     private static boolean isHopeless(Gap gap) {
         return hasCause(gap, Obstacle.Cause.UNRESPONSIVE)
                 || (gap instanceof Gap.NoOpportunity lack
-                        && (lack.reason() == Gap.NoOpportunity.Reason.NO_FAILOVER
-                                || lack.reason() == Gap.NoOpportunity.Reason.NO_SERVICE));
+                        && switch (lack.reason()) {
+                            case NO_FAILOVER, NO_SERVICE, LEAKY_CUTS -> true;
+                            case PROBE_FAILED, FAULTS_TOO_SHORT -> false;
+                        });
     }
 
     private static boolean hasCause(Gap gap, Obstacle.Cause cause) {

@@ -13,6 +13,7 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
+import dev.ordeal.checker.reach.Premise;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.checker.reach.StrikeRecord;
 import dev.ordeal.checker.reach.TestedMistake;
@@ -26,9 +27,11 @@ import dev.ordeal.nemesis.sim.VirtualTime;
 import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.Extension;
 import dev.ordeal.workloads.plan.ExternalPlans;
+import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.NeverStarted;
 import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.plan.TestSpec;
@@ -361,6 +364,33 @@ final class SabotageTest {
                             seed,
                             Sabotage.LINKS_ARE_BYPASSED.spoil.andThen(store -> store.duds = 1)),
                     Sabotage.LINKS_ARE_BYPASSED.reason);
+        }
+    }
+
+    /// Runs partitions with their probes. An isolated node keeps serving, and the links carry traffic until so many were healed.
+    private static Run runWithServingVictims(long seed, int busyPartitions) {
+        return run(
+                new ProbePlanner(plan("register", "partition", seed))
+                        .addProbes(FaultPace.USUAL, /* hasFixedKeys= */ false),
+                store -> {
+                    store.bypassesLinks = true;
+                    store.healsUntilLinksAreIdle = busyPartitions;
+                });
+    }
+
+    /// A Raft store may learn other addresses of its members from its log, for example.
+    @Test
+    void nodesThatUseTheLinksOnlyAtFirstAreNotTakenForClientsThatFailOver() {
+        for (long seed = 1; seed <= 2; seed++) {
+            Run withFailover = runWithServingVictims(seed, Integer.MAX_VALUE);
+            assertValid(withFailover);
+            assertThat(withFailover.judgement.mistakes())
+                    .extracting(TestedMistake::unmet)
+                    .contains(Premise.CLIENTS_STAY);
+
+            assertUndecided(
+                    runWithServingVictims(seed, 1),
+                    "not tested whether .*bypass the proxies: use --cluster netns");
         }
     }
 

@@ -57,6 +57,9 @@ public final class ToyStore implements Cluster {
 
     boolean bypassesLinks;
 
+    /// Until so many faults were healed, nodes that bypass the links still send something over them.
+    int healsUntilLinksAreIdle;
+
     /// After so many restarts of nodes, the store answers every request with HTTP 500.
     int restartsUntilBroken = Integer.MAX_VALUE;
 
@@ -155,6 +158,7 @@ public final class ToyStore implements Cluster {
     @Override
     public CompletableFuture<Void> heal(Injection injection) {
         if (applied.remove(injection)) {
+            healsUntilLinksAreIdle--;
             restartsUntilBroken -= injection instanceof Injection.Killed ? 1 : 0;
             victims(injection).forEach(node -> staleUntil.put(node, time.nanos() + 2 * SECOND));
         }
@@ -170,11 +174,12 @@ public final class ToyStore implements Cluster {
 
     @Override
     public CompletableFuture<Map<Link, Long>> traffic() {
+        boolean areIdle = bypassesLinks && healsUntilLinksAreIdle <= 0;
         return completedFuture(
                 Link.among(nodes()).stream()
                         .collect(
                                 Collectors.toMap(
-                                        link -> link, link -> bypassesLinks ? 1 : time.nanos())));
+                                        link -> link, link -> areIdle ? 1 : time.nanos())));
     }
 
     @Override
