@@ -53,6 +53,18 @@ final class ReferenceExamplesIT {
         shell.carryOut(blocks);
     }
 
+    /// After the fix, a request makes one call, and can only be delayed at the store's disk.
+    @Test
+    void theFixOfTheTrackerPassesTheRetestOfItsRace() throws Exception {
+        shell.run("cp -R '%s/tracker' . && cd tracker".formatted(EXAMPLES));
+        shell.run("ordeal explore --seed 1 # exit code 1");
+        shell.run("ordeal keep results/latest race.json");
+        shell.run("sed -i 's/if FIXED:/if True:/' api.py");
+
+        assertThat(shell.run("ordeal retest race.json"))
+                .contains("with the pair disturbed at each of today's calls");
+    }
+
     /// On the page, each block of log lines is followed by its pattern and its verdict. The runs are simulated, because in real time the
     /// verdict would name whichever nodes happened to start first.
     @Test

@@ -96,6 +96,10 @@ public record Regression(
                 .toList();
     }
 
+    boolean isOfSerialCheck() {
+        return expected != null && plan.isSerialCheck(expected.check());
+    }
+
     /// The expected bug, if a run shows it.
     public Optional<BugId> expectedIn(Judgement judgement) {
         if (expected == null) {
