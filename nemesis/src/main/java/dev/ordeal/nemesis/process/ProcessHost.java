@@ -149,7 +149,7 @@ class ProcessHost extends LocalHost {
     public Optional<String> whyNot(Control control) {
         return control == Control.CUT && spec.system().linkRouting() == LinkRouting.NONE
                 ? Optional.of(
-                        "the nodes of %s connect directly to each other, so Ordeal cannot intercept their traffic: use --cluster netns or docker"
+                        "the nodes of %s connect directly to each other, so Ordeal cannot intercept their traffic: use --cluster netns, docker or virtual"
                                 .formatted(spec.system().name()))
                 : super.whyNot(control);
     }
