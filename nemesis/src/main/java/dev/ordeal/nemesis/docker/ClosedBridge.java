@@ -21,12 +21,15 @@ public final class ClosedBridge {
     /// answers only for the names of containers.
     public static final String DNS = "127.0.0.1";
 
-    private ClosedBridge() {}
-
-    /// Whether published ports need the real default route. Docker Desktop connects to them from outside the subnet.
-    ///
-    /// @param operatingSystem as `docker info` names it
-    public static boolean needsDefaultRoute(String operatingSystem) {
-        return operatingSystem.contains("Docker Desktop");
+    /// What decides how an engine's networks can be closed, as `docker info` names it.
+    public record Engine(String operatingSystem, String serverVersion) {
+        /// Whether a network must get the unused address as its gateway. On Docker Desktop it keeps the real one, because connections to
+        /// published ports come from outside the subnet. Since Docker 25, an internal network has no default route, and refuses a gateway.
+        public boolean needsUnusedGateway(boolean isInternal) {
+            boolean isBeforeDocker25 = serverVersion.matches("(1?\\d|2[0-4])\\..*");
+            return !operatingSystem.contains("Docker Desktop") && (!isInternal || isBeforeDocker25);
+        }
     }
+
+    private ClosedBridge() {}
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.command.CreateNetworkCmd;
 import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.Info;
 import com.github.dockerjava.api.model.Network.Ipam;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import java.util.Map;
@@ -44,20 +45,22 @@ record RunNetworks(String peers, String subnet, String clients) {
 
     static RunNetworks create(DockerClient docker, Map<String, String> labels) {
         try {
-            boolean keepsRoute =
-                    ClosedBridge.needsDefaultRoute(
-                            String.valueOf(docker.infoCmd().exec().getOperatingSystem()));
+            Info info = docker.infoCmd().exec();
+            ClosedBridge.Engine engine =
+                    new ClosedBridge.Engine(
+                            String.valueOf(info.getOperatingSystem()),
+                            String.valueOf(info.getServerVersion()));
             Created clients =
                     createWithFreeSubnet(
                             () -> docker.createNetworkCmd().withOptions(ClosedBridge.OPTIONS),
                             CLIENT_SUBNETS,
-                            keepsRoute,
+                            engine.needsUnusedGateway(/* isInternal= */ false),
                             labels);
             Created peers =
                     createWithFreeSubnet(
                             () -> docker.createNetworkCmd().withInternal(true),
                             PEER_SUBNETS,
-                            keepsRoute,
+                            engine.needsUnusedGateway(/* isInternal= */ true),
                             labels);
             return new RunNetworks(peers.id, peers.subnet, clients.id);
         } catch (DockerException e) {
@@ -73,16 +76,16 @@ record RunNetworks(String peers, String subnet, String clients) {
 
     /// Creates a network with a subnet that no other one has.
     ///
-    /// @param keepsRoute whether its containers get the real default route
+    /// @param hasUnusedGateway whether the default route of its containers leads to an address that nobody has
     private static Created createWithFreeSubnet(
             Supplier<CreateNetworkCmd> command,
             String subnets,
-            boolean keepsRoute,
+            boolean hasUnusedGateway,
             Map<String, String> labels) {
         for (int attempt = 1; ; attempt++) {
             String subnet = subnets + ThreadLocalRandom.current().nextInt(256) + ".";
             Pool pool = new Pool();
-            if (!keepsRoute) {
+            if (hasUnusedGateway) {
                 pool.auxiliaryAddresses.put(ClosedBridge.IPV4_GATEWAY, subnet + UNUSED_HOST);
             }
             Ipam ipam = new Ipam().withConfig(pool.withSubnet(subnet + "0/24"));

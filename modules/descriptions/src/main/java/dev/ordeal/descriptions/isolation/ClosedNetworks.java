@@ -41,8 +41,7 @@ final class ClosedNetworks {
         }
     }
 
-    /// @param keepsRoute whether the containers get the real default route
-    void close(boolean keepsRoute) {
+    void close(ClosedBridge.Engine engine) {
         Set<String> closed = new HashSet<>();
         project.resources("networks")
                 .forEach((name, network) -> {
@@ -51,7 +50,7 @@ final class ClosedNetworks {
                         closed.add(name);
                         ClosedBridge.OPTIONS.forEach(
                                 network.withObjectProperty("driver_opts")::put);
-                        if (!keepsRoute) {
+                        if (engine.needsUnusedGateway(network.path("internal").asBoolean())) {
                             misdirectDefaultRoutes(network);
                         }
                     }

@@ -131,9 +131,7 @@ public final class EngineProject {
         List<String> used = usedSubnets();
         Subnets.isolate(project, used, notes);
         if (isClosed()) {
-            String system = DockerCommand.run("info", "--format", "{{.OperatingSystem}}");
-            new ClosedNetworks(project, used, ThreadLocalRandom.current())
-                    .close(ClosedBridge.needsDefaultRoute(system));
+            new ClosedNetworks(project, used, ThreadLocalRandom.current()).close(describeEngine());
         }
         announce(project, mounts, notes);
 
@@ -223,6 +221,12 @@ public final class EngineProject {
                 // Its watchdog or another run is removing it.
             }
         }
+    }
+
+    private static ClosedBridge.Engine describeEngine() throws IOException {
+        List<String> facts =
+                DockerCommand.lines("info", "--format", "{{.OperatingSystem}}\n{{.ServerVersion}}");
+        return new ClosedBridge.Engine(facts.getFirst(), facts.getLast());
     }
 
     private static List<String> usedSubnets() throws IOException {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.nemesis.docker.ClosedBridge;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -73,7 +74,8 @@ final class IsolationTest {
         ClosedNetworks.leaveDefaultBridge(project);
         project.retainServices(Set.of(), List.of());
 
-        new ClosedNetworks(project, List.of("10.128.0.0/10"), new Random(1)).close(false);
+        new ClosedNetworks(project, List.of("10.128.0.0/10"), new Random(1))
+                .close(new ClosedBridge.Engine("Debian", "28.5.2"));
 
         assertThat(at(project, "/networks/fixed/ipam/config"))
                 .contains("'DefaultGatewayIPv4':'172.30.1.253'", "'DefaultGatewayIPv6':'fd6f:");
@@ -84,6 +86,27 @@ final class IsolationTest {
                 .isEqualTo("{'networks':{'default':{}},'dns':['127.0.0.1']}");
         assertThat(at(project, "/services/side") + at(project, "/services/proxy"))
                 .doesNotContain("dns");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "20.10.24+dfsg1, true",
+        "24.0.9, true",
+        "25.0.0, false",
+        "28.5.2, false",
+        "dev, false"
+    })
+    void anInternalNetworkGetsAGatewayOnlyOnEnginesThatAcceptOne(
+            String version, boolean getsGateway) throws IOException {
+        ProjectModel project =
+                project(
+                        "{services: {db: {networks: {back: {}}}}, networks: {back: {internal: true}}}");
+
+        new ClosedNetworks(project, List.of(), new Random(1))
+                .close(new ClosedBridge.Engine("Debian", version));
+
+        assertThat(at(project, "/networks/back").contains(ClosedBridge.IPV4_GATEWAY))
+                .isEqualTo(getsGateway);
     }
 
     @ParameterizedTest
