@@ -215,7 +215,7 @@ public final class LoopDisk implements AutoCloseable {
     }
 
     /// The script thaws the pool whenever its input ends, also because this process was killed. It stays in the pool, so that it can
-    /// never freeze the file system below.
+    /// never freeze the file system below. It and its commands hold a lock on the folder.
     private void freeze(Duration time) {
         try {
             freezer =
@@ -223,6 +223,8 @@ public final class LoopDisk implements AutoCloseable {
                                     folder,
                                     """
                                     trap '' INT TERM HUP
+                                    exec 9< .
+                                    flock 9
                                     cd pool
                                     mountpoint -q .
                                     waited=0
@@ -257,8 +259,8 @@ public final class LoopDisk implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        // In case the script was killed.
-        script("fsfreeze -u pool 2> /dev/null || true");
+        // In case the script was killed. Its last command may still be about to freeze the pool.
+        script("flock . fsfreeze -u pool 2> /dev/null || true");
         freezer = null;
         frozen = Duration.ZERO;
     }
