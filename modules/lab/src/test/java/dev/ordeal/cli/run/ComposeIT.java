@@ -172,7 +172,8 @@ final class ComposeIT {
                                 directory,
                                 Map.of("FIXES", "fence,dedupe"),
                                 RUN + "--faults power:redis,kill:api --seed 1"))
-                .contains("have no effect: /etc/x (seed)")
+                .as("seed syncs a file outside its volumes, but no fault hits its disk")
+                .doesNotContain("outside of any volume")
                 .endsWith("exit code 0");
         assertThat(Files.readAllLines(directory.resolve("results/latest/nodes/seed.log")))
                 .contains("1")
