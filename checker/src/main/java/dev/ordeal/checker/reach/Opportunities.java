@@ -44,14 +44,14 @@ final class Opportunities {
     /// How long a follower must have been cut off to miss its leader: as long as the quickest failover took.
     private final long leaderMissedNanos;
 
-    /// Whether the nodes sent nothing into most of the cuts that isolated one, although they acknowledged writes meanwhile.
+    /// Whether, in most partitions that isolated a node, no node tried to use the cut links, although writes were acknowledged.
     private final boolean wereMostCutsIdle;
 
     private boolean hasAnsweredSetIfAbsent;
     private boolean hasBypassedNode;
 
     /// @param outages those of the strikes that the system has felt
-    /// @param idleCuts those of the strikes over whose links the nodes sent nothing
+    /// @param idleCuts the outages during which no node tried to use the cut links
     Opportunities(
             History history,
             Probing probing,
@@ -292,8 +292,8 @@ final class Opportunities {
                 : counts.getOrDefault(mistake, 0L);
     }
 
-    /// Whether this mistake needs an isolation, and the nodes seem to get around the cuts, as when they bypass the proxies. A success at
-    /// an isolated node then does not show that its client has asked another, and the test can be repaired.
+    /// Whether testing this mistake needs an isolated node, but the nodes seem to bypass the cuts. A success at an isolated node is then
+    /// no evidence that its client has switched nodes, and the user should choose a cluster without proxies.
     private boolean isHiddenByLeakyCuts(Mistake mistake) {
         return hasBypassedNode
                 && wereMostCutsIdle

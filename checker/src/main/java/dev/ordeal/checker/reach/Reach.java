@@ -149,7 +149,7 @@ public final class Reach {
         if (strike.endedNanos() == Long.MAX_VALUE && !strike.links().isEmpty()) {
             return Optional.of(Obstacle.notFelt("the record ends before it was lifted"));
         }
-        if (metNoTraffic(strike)) {
+        if (wereLinksIdle(strike)) {
             return Optional.of(
                     new Obstacle(
                             Obstacle.Cause.NOT_FELT,
@@ -166,7 +166,7 @@ public final class Reach {
                 : Optional.empty();
     }
 
-    private static boolean metNoTraffic(StrikeRecord strike) {
+    private static boolean wereLinksIdle(StrikeRecord strike) {
         return strike.impact().traffic() == StrikeImpact.Traffic.IDLE;
     }
 
@@ -294,7 +294,7 @@ public final class Reach {
                             goal.probing(),
                             all,
                             outages.findAll(listFeltStrikes()),
-                            outages.findAll(records.stream().filter(Reach::metNoTraffic).toList()),
+                            outages.findAll(records.stream().filter(Reach::wereLinksIdle).toList()),
                             gone.size());
         }
         return opportunities;

@@ -20,8 +20,8 @@ public final class Specs {
         return of(system, nodes).spec();
     }
 
-    /// The space of a search with the number of nodes of this run, and all faults that its system tolerates.
-    public static Space toSpace(RunSpec spec) {
+    /// Returns a search space with this run's number of nodes, and every fault that its system tolerates.
+    public static Space toSearchSpace(RunSpec spec) {
         return new Space(
                 spec.with(Tolerance.faults(spec)),
                 RunRules.DEFAULT,

@@ -21,10 +21,10 @@ public final class ClosedBridge {
     /// answers only for the names of containers.
     public static final String DNS = "127.0.0.1";
 
-    /// What decides how an engine's networks can be closed, as `docker info` names it.
+    /// The facts from `docker info` that decide how a network can be left without a way out.
     public record Engine(String operatingSystem, String serverVersion) {
-        /// Whether a network must get the unused address as its gateway. On Docker Desktop it keeps the real one, because connections to
-        /// published ports come from outside the subnet. Since Docker 25, an internal network has no default route, and refuses a gateway.
+        /// Whether to block the way out of a network with a gateway that nobody has. Not on Docker Desktop, where answers through published
+        /// ports need the real gateway. Nor for an internal network since Docker 25, which has no default route and refuses a gateway.
         public boolean needsUnusedGateway(boolean isInternal) {
             boolean isBeforeDocker25 = serverVersion.matches("(1?\\d|2[0-4])\\..*");
             return !operatingSystem.contains("Docker Desktop") && (!isInternal || isBeforeDocker25);

@@ -111,7 +111,7 @@ public record Strike(
                 id, atNanos, durationNanos, fault, seed, course, moment, trigger, primary);
     }
 
-    /// Draws the course that its seed selects among these nodes while this one leads. It is empty if the fault is impossible there.
+    /// Returns the steps and victims that its seed selects for these nodes and this leader; empty if the fault cannot hit them.
     public Optional<Course> drawCourse(List<NodeId> nodes, Optional<NodeId> leader) {
         return fault.aim(nodes, leader, new SplittableRandom(choice));
     }
@@ -136,8 +136,8 @@ public record Strike(
         return drawCourseAt(node, nodes).map(drawn -> resolved(atNanos, drawn)).orElse(this);
     }
 
-    /// Returns this strike with the first of these seeds that makes it target a node whenever another one leads; unchanged if none does.
-    /// Unlike [#aimAt], it leaves the choice to the run, because a fault for followers must never hit the leader.
+    /// Returns a copy with the first seed that hits `node` whichever other node leads, or this strike if no seed does.
+    /// Unlike [#aimAt], it does not fix the victim, so a fault for followers still spares `node` if that has become the leader.
     public Strike reseedToTarget(NodeId node, List<NodeId> nodes, LongStream seeds) {
         return seeds.mapToObj(this::withChoice)
                 .filter(seeded ->

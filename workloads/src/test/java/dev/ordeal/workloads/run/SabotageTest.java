@@ -367,20 +367,20 @@ final class SabotageTest {
         }
     }
 
-    /// Runs partitions with their probes. An isolated node keeps serving, and the links carry traffic until so many were healed.
-    private static Run runWithServingVictims(long seed, int busyPartitions) {
+    /// Runs partitions and their probes while isolated nodes keep serving. Only the first `partitionsWithTraffic` of them meet traffic.
+    private static Run runWithServingVictims(long seed, int partitionsWithTraffic) {
         return run(
                 new ProbePlanner(plan("register", "partition", seed))
                         .addProbes(FaultPace.USUAL, /* hasFixedKeys= */ false),
                 store -> {
                     store.bypassesLinks = true;
-                    store.healsUntilLinksAreIdle = busyPartitions;
+                    store.partitionsWithTraffic = partitionsWithTraffic;
                 });
     }
 
     /// A Raft store may learn other addresses of its members from its log, for example.
     @Test
-    void nodesThatUseTheLinksOnlyAtFirstAreNotTakenForClientsThatFailOver() {
+    void bypassingTheLinksLaterIsNotExcusedAsAFailoverOfClients() {
         for (long seed = 1; seed <= 2; seed++) {
             Run withFailover = runWithServingVictims(seed, Integer.MAX_VALUE);
             assertValid(withFailover);

@@ -57,8 +57,8 @@ public final class ToyStore implements Cluster {
 
     boolean bypassesLinks;
 
-    /// Until so many faults were healed, nodes that bypass the links still send something over them.
-    int healsUntilLinksAreIdle;
+    /// With [#bypassesLinks], the links still carry some traffic until this many partitions have been healed.
+    int partitionsWithTraffic;
 
     /// After so many restarts of nodes, the store answers every request with HTTP 500.
     int restartsUntilBroken = Integer.MAX_VALUE;
@@ -158,7 +158,7 @@ public final class ToyStore implements Cluster {
     @Override
     public CompletableFuture<Void> heal(Injection injection) {
         if (applied.remove(injection)) {
-            healsUntilLinksAreIdle--;
+            partitionsWithTraffic--;
             restartsUntilBroken -= injection instanceof Injection.Killed ? 1 : 0;
             victims(injection).forEach(node -> staleUntil.put(node, time.nanos() + 2 * SECOND));
         }
@@ -174,7 +174,7 @@ public final class ToyStore implements Cluster {
 
     @Override
     public CompletableFuture<Map<Link, Long>> traffic() {
-        boolean areIdle = bypassesLinks && healsUntilLinksAreIdle <= 0;
+        boolean areIdle = bypassesLinks && partitionsWithTraffic <= 0;
         return completedFuture(
                 Link.among(nodes()).stream()
                         .collect(

@@ -13,7 +13,7 @@ import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
 /// Standard output or standard error. It masks known secrets, and makes control characters visible, so that no name or value reaches the terminal as a command.
-/// It writes UTF-8 in every locale, because ASCII would turn users' keys, and the marks of tested and untested mistakes alike, into `?`.
+/// It writes UTF-8 in every locale. In ASCII, `?` would replace parts of users' keys, and both ✓ and –.
 public final class Output extends PrintWriter {
     /// The width of a line without a terminal, or if the terminal does not report one.
     public static final int WIDTH = 120;

@@ -131,7 +131,7 @@ public final class EngineProject {
         List<String> used = usedSubnets();
         Subnets.isolate(project, used, notes);
         if (isClosed()) {
-            new ClosedNetworks(project, used, ThreadLocalRandom.current()).close(describeEngine());
+            new ClosedNetworks(project, used, ThreadLocalRandom.current()).close(readEngineInfo());
         }
         announce(project, mounts, notes);
 
@@ -223,7 +223,7 @@ public final class EngineProject {
         }
     }
 
-    private static ClosedBridge.Engine describeEngine() throws IOException {
+    private static ClosedBridge.Engine readEngineInfo() throws IOException {
         List<String> facts =
                 DockerCommand.lines("info", "--format", "{{.OperatingSystem}}\n{{.ServerVersion}}");
         return new ClosedBridge.Engine(facts.getFirst(), facts.getLast());

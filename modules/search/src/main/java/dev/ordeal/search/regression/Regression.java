@@ -96,7 +96,7 @@ public record Regression(
                 .toList();
     }
 
-    boolean isOfSerialCheck() {
+    boolean wasFoundBySerialCheck() {
         return expected != null && plan.isSerialCheck(expected.check());
     }
 

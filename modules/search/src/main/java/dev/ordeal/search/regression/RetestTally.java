@@ -204,12 +204,12 @@ final class RetestTally {
         return valid == 0 ? Optional.of("no try tested enough: " + whyNotValid) : Optional.empty();
     }
 
-    /// Whether a try has injected this kind of fault. The serial check delays a request with `hold` at a message, and with `starve` at a
-    /// disk call. A fix may leave only calls of the other sort, so either stands in for the other there.
+    /// Whether a try has injected this kind of fault. For a finding of the serial check, `hold` (which delays a message) and `starve`
+    /// (which delays a disk call) count as the same, because a fix may remove the call that was delayed at first.
     private boolean wasInjected(String kind) {
         Set<String> delays = Set.of(CallFault.HOLD.kind(), CallFault.STARVE.kind());
         return injectedFaults.contains(kind)
-                || (regression.isOfSerialCheck()
+                || (regression.wasFoundBySerialCheck()
                         && delays.contains(kind)
                         && !Collections.disjoint(delays, injectedFaults));
     }

@@ -116,7 +116,7 @@ final class FirstPassTest {
     }
 
     private static Space newSpace() {
-        return Specs.toSpace(Specs.ofRegisters("etcd", 3));
+        return Specs.toSearchSpace(Specs.ofRegisters("etcd", 3));
     }
 
     @Test

@@ -42,7 +42,7 @@ final class PassPlansTest {
 
     /// Plans the try with the experiment of this fault.
     private Scenario planTry(Fault fault, boolean elects, long seed) {
-        Space space = Specs.toSpace(spec);
+        Space space = Specs.toSearchSpace(spec);
         PassRounds rounds = new PassRounds(nodes, space.faults(3), SECOND, elects);
         return new PassPlans(space, new Swarm(space), rounds)
                 .plan(List.of(new PassTask.WithFault(fault)), Rng.of(seed, 0))
@@ -88,7 +88,7 @@ final class PassPlansTest {
 
     @ParameterizedTest
     @EnumSource(names = {"LEADER", "FOLLOWER"})
-    void aTakeoverAlsoPrecedesAFaultThatIsAimedAtAService(Target target) {
+    void theLeaderIsAlsoChosenBeforeAFaultThatIsAimedAtAService(Target target) {
         Fault aimed = new AtService(defineFault(target), "n2");
 
         assertThat(listTakeovers(planTry(aimed, /* elects= */ true, 1))).hasSize(2);

@@ -259,7 +259,8 @@ public final class LoopDisk implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
-        // In case the script was killed. Its last command may still be about to freeze the pool.
+        // If the script of freeze() was killed, its last fsfreeze may still be running. Wait for
+        // its lock, so that it cannot freeze the pool after this has thawed it.
         script("flock . fsfreeze -u pool 2> /dev/null || true");
         freezer = null;
         frozen = Duration.ZERO;

@@ -20,7 +20,7 @@ import java.util.function.Function;
 
 /// Which controls a live cluster offers. They depend on the tested system and on what runs the nodes.
 record LiveControls(TestedSystem system, NodeHost host) {
-    /// It does not name `sim`, which runs only systems that are written for it.
+    /// Advises the cluster `virtual`, because the cluster `sim` runs only systems that are written for it.
     private static final String OR_SIMULATE = ", or simulate the cluster with --cluster virtual";
 
     private static final String OF_COMPOSE_FILES =
