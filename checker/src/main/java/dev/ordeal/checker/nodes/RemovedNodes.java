@@ -11,9 +11,11 @@ import dev.ordeal.checker.events.MemberRequest.Role;
 import dev.ordeal.checker.events.MembersSeen;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.checker.reach.StrikeRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -28,13 +30,18 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A listed change may still be lost, and the node may then rightly be elected. So a change counts as committed only when a write has
 /// been sent and acknowledged while one leader kept listing it: that write follows the change in the leader's log.
+///
+/// A node that has the change in its log, but does not know that it is committed, may be elected to commit it (Ongaro's thesis, §4.2.2).
+/// It must step down then.
 public final class RemovedNodes {
     public static final String NAME = "removed nodes";
 
     private static final String RULE = "only a voter becomes the leader";
 
     /// A list without the node's vote, and a write that shows that it was committed.
-    private record Commit(MembersSeen list, int write) {}
+    ///
+    /// @param nextWrite a write that was sent after that one was acknowledged, and so tells every node that gets it of the commit
+    private record Commit(MembersSeen list, int write, OptionalInt nextWrite) {}
 
     private final History history;
     private final List<Evidence> violated = new ArrayList<>();
@@ -102,7 +109,10 @@ public final class RemovedNodes {
             return;
         }
         Commit commit = commits.get(leader);
-        if (commit != null && list.term() > commit.list().term()) {
+        if (commit != null
+                && list.term() > commit.list().term()
+                && (list.roleOf(leader) == Role.VOTER
+                        || knowsOfCommit(leader, commit, list.timeNanos()))) {
             addViolation(list, describeLateTerm(leader, list, commit), commit.write());
         }
         // Some systems add a running node again by themselves.
@@ -115,6 +125,33 @@ public final class RemovedNodes {
         highestTerm = Math.max(highestTerm, list.term());
     }
 
+    /// Whether a node that has won an election by this time must have known that its change was committed. It needs the next write to win,
+    /// which tells it so. But it may have missed that write and got it from a later leader, or lost its commit index in a crash.
+    private boolean knowsOfCommit(String node, Commit commit, long nanos) {
+        if (commit.nextWrite().isEmpty()) {
+            return false;
+        }
+        long listedNanos = commit.list().timeNanos();
+        long toldNanos = history.returnedNanos(commit.nextWrite().getAsInt());
+        boolean wasHit =
+                StrikeRecord.allIn(history.nemesis()).stream()
+                        .filter(strike ->
+                                strike.beganNanos() < nanos && strike.endedNanos() > listedNanos)
+                        .filter(strike -> !strike.fault().kind().equals("membership"))
+                        .anyMatch(strike ->
+                                strike.nodes().contains(node)
+                                        || (strike.beganNanos() < toldNanos
+                                                && strike.links().stream()
+                                                        .anyMatch(link -> link.to().equals(node))));
+        boolean hasFailed =
+                history.nemesis(NodeFailed.class)
+                        .anyMatch(failure ->
+                                failure.node().equals(node)
+                                        && failure.timeNanos() > listedNanos
+                                        && failure.timeNanos() < nanos);
+        return !wasHit && !hasFailed;
+    }
+
     /// Draws the conclusions from the time in which the current list was seen.
     private void closeCurrentList(long untilNanos) {
         MembersSeen list = current;
@@ -122,8 +159,6 @@ public final class RemovedNodes {
             return;
         }
         noteCommits(list, untilNanos, leaving);
-        // A node may have to be elected to commit its own removal (Ongaro's thesis, §4.2.2), but it
-        // must step down then.
         if (wasElectedWithoutVote) {
             findWrite(list.timeNanos(), untilNanos)
                     .ifPresent(write ->
@@ -145,7 +180,12 @@ public final class RemovedNodes {
         if (!unproven.isEmpty()) {
             findWrite(list.timeNanos(), untilNanos)
                     .ifPresent(write -> {
-                        unproven.forEach(node -> commits.put(node, new Commit(list, write)));
+                        Commit commit =
+                                new Commit(
+                                        list,
+                                        write,
+                                        findWrite(history.returnedNanos(write) + 1, untilNanos));
+                        unproven.forEach(node -> commits.put(node, commit));
                         watched.addAll(unproven);
                     });
         }

@@ -8,6 +8,8 @@ import dev.ordeal.checker.events.MemberRequest.Role;
 import dev.ordeal.checker.events.MembersSeen;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
+import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
+import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.Result;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -113,6 +115,53 @@ final class RemovedNodesTest {
 
         assertThat(check().verdict().sentence())
                 .contains("n3 became the leader of term 3 although its own list of voters was");
+    }
+
+    @Test
+    void aNodeThatWasToldOfTheCommitMustNotBeElected() {
+        see("n1", 2, WITHOUT_N3);
+        write();
+        write();
+        crash("n1");
+        see("n3", 3, WITHOUT_N3);
+
+        assertThat(check().verdict().sentence()).contains("n3 led term 3, although its removal");
+    }
+
+    @Test
+    void aNodeThatHasLostItsCommitIndexMayBeElectedToCommitItsRemovalAgain() {
+        see("n1", 2, WITHOUT_N3);
+        write();
+        write();
+        crash("n3");
+        see("n3", 3, WITHOUT_N3);
+        see("n1", 4, WITHOUT_N3);
+
+        assertThat(check().isViolated()).isFalse();
+    }
+
+    @Test
+    void aSingleWriteMayHaveReachedTheNodeBeforeTheCommit() {
+        see("n1", 2, WITHOUT_N3);
+        write();
+        see("n3", 3, WITHOUT_N3);
+
+        assertThat(check().isViolated()).isFalse();
+    }
+
+    @Test
+    void aCrashDoesNotExcuseANodeThatTakesItselfForAVoterAgain() {
+        see("n1", 2, WITHOUT_N3);
+        write();
+        crash("n3");
+        see("n3", 3, ALL);
+
+        assertThat(check().isViolated()).isTrue();
+    }
+
+    private void crash(String node) {
+        FaultRef kill = new FaultRef(1, "kill", "kill one", "one", "");
+        log.nemesis(new FaultInjected(tick(), kill, List.of(node), List.of(), List.of()));
     }
 
     private long tick() {
