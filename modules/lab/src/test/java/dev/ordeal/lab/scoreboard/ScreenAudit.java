@@ -512,6 +512,14 @@ final class ScreenAudit {
         return forms.isTrue(words);
     }
 
+    private static String describeExit(JsonNode failure) {
+        String excuse = failure.path("excuse").asText();
+        return failure.path("exit").asText()
+                + ", "
+                + failure.path("reason").asText()
+                + (excuse.isEmpty() ? "" : " (" + excuse + ")");
+    }
+
     private void addStory() {
         lines.add(
                 "<time>  <node> leads term <n>",
@@ -546,6 +554,17 @@ final class ScreenAudit {
                 part ->
                         records(part[2], part[3], part[4], part[5])
                                 .anyMatch(line -> isPast(part[1], line.path("nanos").asLong())));
+        lines.add(
+                "<time>  <node> ended by itself: <text>",
+                part ->
+                        run.nemesis.stream()
+                                .filter(line ->
+                                        has(line, "f", "node")
+                                                && isPast(part[1], line.path("time").asLong()))
+                                .map(line -> line.path("value"))
+                                .anyMatch(failure ->
+                                        has(failure, "node", part[2])
+                                                && part[3].equals(describeExit(failure))));
         lines.add("<time>  what each node believed:", part -> isTime(part[1], moment));
         lines.add("<node>: <text>", part -> isState(part[2], part[1], moment));
     }
