@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
@@ -157,8 +158,8 @@ final class RepeatableTest {
         @OrdealTest(seeds = 1, repeatable = true)
         void filesRemember(Ordeal ordeal) throws Exception {
             Path folder = ordeal.folder();
-            while (!folder.endsWith("Users.filesRemember")) {
-                folder = folder.resolve("..").normalize();
+            while (!folder.endsWith("dev.ordeal.junit.RepeatableTest.Users.filesRemember")) {
+                folder = Objects.requireNonNull(folder.getParent());
             }
             Path runs = folder.resolve("runs");
             Files.writeString(runs, "+", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
@@ -180,7 +181,8 @@ final class RepeatableTest {
 
         assertThat(first).hasSize(1).first().isInstanceOf(AssertionFailedError.class);
         assertThat(first.getFirst()).hasMessageContaining("VIOLATED: stale read of x");
-        assertThat(run("aValueIsForgotten").getFirst()).hasMessage(first.getFirst().getMessage());
+        assertThat(describeAsFirstRun(run("aValueIsForgotten").getFirst()))
+                .isEqualTo(first.getFirst().toString());
     }
 
     @Test
@@ -209,18 +211,19 @@ final class RepeatableTest {
         String first = thrown.getFirst().toString();
         assertThat(first).contains("VIOLATED: impossible count").contains("-Dordeal.seed=");
         String seed = first.replaceFirst("(?s).*-Dordeal.seed=(\\d+).*", "$1");
-        Path history =
-                folder.resolve(
-                        "dev.ordeal.junit.RepeatableTest.Users.aHitIsLost/seed-"
-                                + seed
-                                + "/history.jsonl");
-        byte[] recorded = Files.readAllBytes(history);
-        for (int again = 0; again < 2; again++) {
+        Path runs = folder.resolve("dev.ordeal.junit.RepeatableTest.Users.aHitIsLost");
+        for (int number = 2; number <= 3; number++) {
             assertThat(run("aHitIsLost", "ordeal.seed", seed))
-                    .singleElement()
-                    .hasToString(thrown.getFirst().toString());
-            assertThat(Files.readAllBytes(history)).isEqualTo(recorded);
+                    .map(RepeatableTest::describeAsFirstRun)
+                    .containsExactly(first);
+            assertThat(runs.resolve("seed-%s.%s/history.jsonl".formatted(seed, number)))
+                    .hasSameBinaryContentAs(runs.resolve("seed-%s/history.jsonl".formatted(seed)));
         }
+    }
+
+    /// A failure keeps its folder, so each later run of that seed names another, such as `seed-1.2`.
+    private static String describeAsFirstRun(Throwable thrown) {
+        return thrown.toString().replaceAll("(/seed-\\d+)\\.\\d+/", "$1/");
     }
 
     @Test
