@@ -27,9 +27,10 @@ final class ThreeHosts implements AutoCloseable {
             System.getProperty("user.name").equals("root") ? List.of() : List.of("sudo", "-n");
 
     /// Prints what a run could leave on a host, or change there. The processes of the host's own services are left out.
+    /// So is the `grep` of this command, which `ps` shows as `[grep]` while it is being executed.
     private static final String STATE =
             """
-            ps -e -o args= | grep -Ev '^(ps |grep |sh -c ps|sshd:|perl -MIO|sleep 3600|sh .*hosts.sh)'; find /tmp /var/tmp /dev/shm /home -mindepth 1; \
+            ps -e -o args= | grep -Ev '^(ps |grep |[[]grep]|sh -c ps|sshd:|perl -MIO|sleep 3600|sh .*hosts.sh)'; find /tmp /var/tmp /dev/shm /home -mindepth 1; \
             ip -br link; ip rule; ip -4 route show table all; tc qdisc; iptables-legacy -S; iptables-nft -S 2>/dev/null; \
             grep -E 'ordeal-(host|run)| /tmp | /etc/hosts ' /proc/mounts; cat /proc/sys/net/ipv4/conf/*/rp_filter\
             """;
