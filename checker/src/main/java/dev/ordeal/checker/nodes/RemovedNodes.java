@@ -38,12 +38,20 @@ public final class RemovedNodes {
 
     private static final String RULE = "only a voter becomes the leader";
 
+    /// The faults that neither restart a node nor keep messages from it. A replaced node returns without a log, and so cannot win.
+    private static final Set<String> HARMLESS = Set.of("clock", "membership", "replacement");
+
+    /// The faults that only keep messages from a node. Any other may restart it, such as a user's own.
+    private static final Set<String> DELAYING =
+            Set.of("partition", "network", "tcp", "pause", "gc-pause", "starve", "hold");
+
     /// A list without the node's vote, and a write that shows that it was committed.
     ///
     /// @param nextWrite a write that was sent after that one was acknowledged, and so tells every node that gets it of the commit
     private record Commit(MembersSeen list, int write, OptionalInt nextWrite) {}
 
     private final History history;
+    private final List<StrikeRecord> strikes;
     private final List<Evidence> violated = new ArrayList<>();
 
     /// The nodes that Ordeal does not want as voters at the moment.
@@ -63,6 +71,7 @@ public final class RemovedNodes {
 
     private RemovedNodes(History history) {
         this.history = history;
+        this.strikes = StrikeRecord.allIn(history.nemesis());
     }
 
     public static Finding check(History history) {
@@ -134,15 +143,10 @@ public final class RemovedNodes {
         long listedNanos = commit.list().timeNanos();
         long toldNanos = history.returnedNanos(commit.nextWrite().getAsInt());
         boolean wasHit =
-                StrikeRecord.allIn(history.nemesis()).stream()
+                strikes.stream()
                         .filter(strike ->
                                 strike.beganNanos() < nanos && strike.endedNanos() > listedNanos)
-                        .filter(strike -> !strike.fault().kind().equals("membership"))
-                        .anyMatch(strike ->
-                                strike.nodes().contains(node)
-                                        || (strike.beganNanos() < toldNanos
-                                                && strike.links().stream()
-                                                        .anyMatch(link -> link.to().equals(node))));
+                        .anyMatch(strike -> mayHideCommit(strike, node, toldNanos));
         boolean hasFailed =
                 history.nemesis(NodeFailed.class)
                         .anyMatch(failure ->
@@ -150,6 +154,18 @@ public final class RemovedNodes {
                                         && failure.timeNanos() > listedNanos
                                         && failure.timeNanos() < nanos);
         return !wasHit && !hasFailed;
+    }
+
+    /// Whether a strike may have restarted the node, or kept from it the write that was acknowledged at `toldNanos`.
+    private static boolean mayHideCommit(StrikeRecord strike, String node, long toldNanos) {
+        String kind = strike.fault().kind();
+        if (HARMLESS.contains(kind)) {
+            return false;
+        }
+        boolean isNamed = strike.nodes().contains(node);
+        boolean isCutOff = strike.links().stream().anyMatch(link -> link.to().equals(node));
+        return (isNamed && !DELAYING.contains(kind))
+                || ((isNamed || isCutOff) && strike.beganNanos() < toldNanos);
     }
 
     /// Draws the conclusions from the time in which the current list was seen.

@@ -8,12 +8,16 @@ import dev.ordeal.checker.events.MemberRequest.Role;
 import dev.ordeal.checker.events.MembersSeen;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
+import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
+import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.checker.history.Result;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// In each history, n1 leads term 2 and is asked to remove n3. Every step takes a second.
 final class RemovedNodesTest {
@@ -122,7 +126,7 @@ final class RemovedNodesTest {
         see("n1", 2, WITHOUT_N3);
         write();
         write();
-        crash("n1");
+        strike("kill", "n1");
         see("n3", 3, WITHOUT_N3);
 
         assertThat(check().verdict().sentence()).contains("n3 led term 3, although its removal");
@@ -133,9 +137,52 @@ final class RemovedNodesTest {
         see("n1", 2, WITHOUT_N3);
         write();
         write();
-        crash("n3");
+        strike("kill", "n3");
         see("n3", 3, WITHOUT_N3);
         see("n1", 4, WITHOUT_N3);
+
+        assertThat(check().isViolated()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "power, false",
+        "a-users-own, false",
+        "pause, false",
+        "partition, false",
+        "clock, true",
+        "replacement, true"
+    })
+    void aStrikeBeforeTheSecondWriteExcusesANodeThatMayHaveMissedIt(
+            String kind, boolean isViolated) {
+        see("n1", 2, WITHOUT_N3);
+        write();
+        strike(kind, "n3");
+        write();
+        see("n3", 3, WITHOUT_N3);
+
+        assertThat(check().isViolated()).isEqualTo(isViolated);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"power, false", "a-users-own, false", "pause, true", "partition, true"})
+    void aLaterStrikeExcusesOnlyANodeThatMayHaveRestarted(String kind, boolean isViolated) {
+        see("n1", 2, WITHOUT_N3);
+        write();
+        write();
+        strike(kind, "n3");
+        see("n3", 3, WITHOUT_N3);
+
+        assertThat(check().isViolated()).isEqualTo(isViolated);
+    }
+
+    @Test
+    void aNodeThatHasEndedByItselfMayHaveLostItsCommitIndex() {
+        see("n1", 2, WITHOUT_N3);
+        write();
+        write();
+        log.nemesis(new NodeFailed(tick(), "n3", "exit code 1", "", List.of(), null, false, null));
+        see("n3", 3, WITHOUT_N3);
 
         assertThat(check().isViolated()).isFalse();
     }
@@ -153,15 +200,22 @@ final class RemovedNodesTest {
     void aCrashDoesNotExcuseANodeThatTakesItselfForAVoterAgain() {
         see("n1", 2, WITHOUT_N3);
         write();
-        crash("n3");
+        strike("kill", "n3");
         see("n3", 3, ALL);
 
         assertThat(check().isViolated()).isTrue();
     }
 
-    private void crash(String node) {
-        FaultRef kill = new FaultRef(1, "kill", "kill one", "one", "");
-        log.nemesis(new FaultInjected(tick(), kill, List.of(node), List.of(), List.of()));
+    private void strike(String kind, String node) {
+        FaultRef fault = new FaultRef(1, kind, kind + " one", "one", "");
+        boolean isCut = kind.equals("partition");
+        log.nemesis(
+                new FaultInjected(
+                        tick(),
+                        fault,
+                        isCut ? List.of() : List.of(node),
+                        isCut ? List.of(new Direction("n1", node)) : List.of(),
+                        List.of()));
     }
 
     private long tick() {
