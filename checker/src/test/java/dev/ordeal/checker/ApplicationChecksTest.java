@@ -382,4 +382,16 @@ final class ApplicationChecksTest {
         log.nemesis(LoadAnswers.allTurnedAway(++now, 1));
         assertThat(assumptions()).isInstanceOf(Verdict.Undecided.class);
     }
+
+    @Test
+    void thePathsAreNotBlamedIfMostOfTheLoadFailed() {
+        ok("put", "k1");
+        enter(RunPhase.LOAD);
+        ok("get", "k2");
+        fails("put", "HTTP 503", 9);
+        log.nemesis(LoadAnswers.allTurnedAway(++now, 1));
+        assertThat(assumptions().sentence())
+                .contains("only 1 of the 10 operations", "HTTP 503")
+                .doesNotContain("check the paths");
+    }
 }

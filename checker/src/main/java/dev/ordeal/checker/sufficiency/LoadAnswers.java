@@ -142,8 +142,12 @@ public final class LoadAnswers {
 
     private Optional<String> shortcoming(boolean needsMany) {
         if (history.nemesis(Foreign.class).anyMatch(event -> event.f().equals(TURNED_AWAY))) {
+            // If most operations failed, a 404 may just mean that no write has succeeded.
             return Optional.of(
-                    "every answer of the load was HTTP 401, 403 or 404: check the paths and the credentials");
+                    2 * all.answered < all.tried
+                            ? "only %s of the %s operations of the load were answered, each with HTTP 401, 403 or 404, and the others failed%s"
+                                    .formatted(all.answered, all.tried, all.lastError)
+                            : "every answer of the load was HTTP 401, 403 or 404: check the paths and the credentials");
         }
         int skipped = history.nemesis(LoadEnded.class).mapToInt(LoadEnded::missed).sum();
         if (all.succeeded == 0 && (all.unexplained > 0 || all.tried + skipped >= LOAD_SAMPLE)) {
