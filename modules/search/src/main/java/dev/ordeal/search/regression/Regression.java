@@ -9,6 +9,7 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.events.VersionChange;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
+import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.TriageNotes;
 import dev.ordeal.search.Try;
@@ -20,7 +21,9 @@ import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.StoredFindings;
 import dev.ordeal.workloads.session.UserChecks;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -96,8 +99,21 @@ public record Regression(
                 .toList();
     }
 
-    boolean wasFoundBySerialCheck() {
-        return expected != null && plan.isSerialCheck(expected.check());
+    /// Returns what a retest needs in order to show a finding of the serial check; empty for any other finding.
+    Optional<Exposure> findSerialExposure() {
+        return Optional.ofNullable(expected)
+                .filter(bug -> plan.isSerialCheck(bug.check()))
+                .map(bug ->
+                        Objects.requireNonNullElse(exposure, Exposure.ofSymptom(bug.symptom())));
+    }
+
+    /// Lists the kinds of fault that a retest must inject. A fix of a finding of the serial check may remove the call that was delayed,
+    /// so [SerialTries] demands delays at today's calls instead.
+    List<String> listNeededFaults() {
+        Set<String> delays = Set.of(CallFault.HOLD.kind(), CallFault.STARVE.kind());
+        return findSerialExposure().isEmpty()
+                ? faults
+                : faults.stream().filter(kind -> !delays.contains(kind)).toList();
     }
 
     /// The expected bug, if a run shows it.

@@ -4,7 +4,6 @@ import dev.ordeal.applicationchecks.serial.Exposure;
 import dev.ordeal.search.PlanSource;
 import dev.ordeal.search.Try;
 import dev.ordeal.workloads.plan.Scenario;
-import java.util.Objects;
 import java.util.Optional;
 
 /// The plans of a retest: first the stored one, and once its run has shown what the program does today, variants of it.
@@ -26,12 +25,9 @@ interface RetestPlans extends PlanSource {
                         plan.plan()
                                 .withMoreDemands(plan.spec().workload())
                                 .withAllFinalReads(plan.spec()));
-        if (regression.expected() != null && stored.isSerialCheck(regression.expected().check())) {
-            return new SerialTries(
-                    stored,
-                    Objects.requireNonNullElse(
-                            regression.exposure(),
-                            Exposure.ofSymptom(regression.expected().symptom())));
+        Optional<Exposure> exposure = regression.findSerialExposure();
+        if (exposure.isPresent()) {
+            return new SerialTries(stored, exposure.get());
         }
         if (stored.plan().upgrade().isPresent()) {
             return new UpgradeTries(

@@ -2,7 +2,6 @@ package dev.ordeal.search.regression;
 
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.history.Printable;
-import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.search.Search;
 import dev.ordeal.search.Tally;
 import dev.ordeal.search.Tally.Conclusion;
@@ -11,7 +10,6 @@ import dev.ordeal.search.regression.Retest.Answer;
 import dev.ordeal.search.triage.BugId;
 import dev.ordeal.search.triage.Confirmed;
 import dev.ordeal.workloads.session.ExitCode;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -190,7 +188,9 @@ final class RetestTally {
 
     private Optional<String> whatWasNotExercised() {
         List<String> missing =
-                regression.faults().stream().filter(kind -> !wasInjected(kind)).toList();
+                regression.listNeededFaults().stream()
+                        .filter(kind -> !injectedFaults.contains(kind))
+                        .toList();
         if (!missing.isEmpty()
                 || (injectedFaults.isEmpty()
                         && regression.roles().equals(Roles.UNKNOWN)
@@ -202,16 +202,6 @@ final class RetestTally {
         }
         // Many variants of a shrunk plan have too few operations to be valid on their own.
         return valid == 0 ? Optional.of("no try tested enough: " + whyNotValid) : Optional.empty();
-    }
-
-    /// Whether a try has injected this kind of fault. For a finding of the serial check, `hold` (which delays a message) and `starve`
-    /// (which delays a disk call) count as the same, because a fix may remove the call that was delayed at first.
-    private boolean wasInjected(String kind) {
-        Set<String> delays = Set.of(CallFault.HOLD.kind(), CallFault.STARVE.kind());
-        return injectedFaults.contains(kind)
-                || (regression.wasFoundBySerialCheck()
-                        && delays.contains(kind)
-                        && !Collections.disjoint(delays, injectedFaults));
     }
 
     private String checkInWords() {
