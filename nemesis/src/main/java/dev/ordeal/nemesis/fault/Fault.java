@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
 
 /// A kind of fault, before its nodes are chosen; a value, equal to others of its kind and variant. [Faults] lists all. Other jars name
@@ -23,6 +24,11 @@ public interface Fault {
     ///
     /// @param nodes all nodes of the cluster, whether or not they run, always in the same order
     Optional<Course> aim(List<NodeId> nodes, Optional<NodeId> leader, RandomGenerator random);
+
+    /// Returns the steps and victims that a seed selects; empty if it can hit nobody.
+    default Optional<Course> drawCourse(List<NodeId> nodes, Optional<NodeId> leader, long seed) {
+        return aim(nodes, leader, new SplittableRandom(seed));
+    }
 
     /// Whether it hits only the leader, and nobody if there is none.
     default boolean aimsAtTheLeader() {

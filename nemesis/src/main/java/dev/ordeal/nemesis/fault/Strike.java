@@ -3,7 +3,6 @@ package dev.ordeal.nemesis.fault;
 import dev.ordeal.nemesis.NodeId;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -113,7 +112,7 @@ public record Strike(
 
     /// Returns the steps and victims that its seed selects for these nodes and this leader; empty if the fault cannot hit them.
     public Optional<Course> drawCourse(List<NodeId> nodes, Optional<NodeId> leader) {
-        return fault.aim(nodes, leader, new SplittableRandom(choice));
+        return fault.drawCourse(nodes, leader, choice);
     }
 
     /// Returns its course if it has one. Otherwise it draws one that hits this node, or any course if the fault cannot hit that node.

@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -81,7 +80,7 @@ record ClockPairing(List<NodeId> nodes) {
     }
 
     private Stream<Injection> injections(Fault fault, long choice) {
-        return fault.aim(nodes, Optional.empty(), new SplittableRandom(choice)).stream()
+        return fault.drawCourse(nodes, Optional.empty(), choice).stream()
                 .flatMap(course -> course.steps().stream())
                 .map(Course.Step::injection);
     }

@@ -19,7 +19,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
@@ -171,10 +170,7 @@ public record CatchUpStrikes(
                 seed ->
                         nodes.stream()
                                 .map(Optional::of)
-                                .flatMap(leader ->
-                                        fault
-                                                .aim(nodes, leader, new SplittableRandom(seed))
-                                                .stream())
+                                .flatMap(leader -> fault.drawCourse(nodes, leader, seed).stream())
                                 .noneMatch(course -> course.touched().contains(laggard));
         long seed =
                 LongStream.generate(window.rng()::seed)

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -139,10 +138,7 @@ public record StrikeSubset(
     private static List<Course> drawCourses(Strike strike, List<NodeId> nodes, long choice) {
         return nodes.stream()
                 .flatMap(leader ->
-                        strike
-                                .fault()
-                                .aim(nodes, Optional.of(leader), new SplittableRandom(choice))
-                                .stream())
+                        strike.fault().drawCourse(nodes, Optional.of(leader), choice).stream())
                 .toList();
     }
 
