@@ -8,6 +8,7 @@ files:
     retry_interval = "1s"
     disable_update_check = true
     performance {{ raft_multiplier = 1 }}
+    autopilot {{ cleanup_dead_servers = false }}
 leader: "http://{ip}:{client}/v1/status/leader"
 operations:
   read:
