@@ -57,6 +57,8 @@ final class Jdk {
     private static final MethodHandle SCOPE = method(VIRTUAL, "continuationScope");
     private static final MethodHandle IS_PINNED =
             method(CONTENT, "isPinned", type("jdk.internal.vm.ContinuationScope"));
+    private static final MethodHandle PIN = method(CONTENT, "pin");
+    private static final MethodHandle UNPIN = method(CONTENT, "unpin");
     private static final VarHandle STATE = field(VIRTUAL, "state");
     private static final VarHandle IS_TO_UNBLOCK = field(VIRTUAL, "onWaitingList");
     private static final VarHandle NEXT = field(VIRTUAL, "next");
@@ -205,6 +207,16 @@ final class Jdk {
     /// Whether the running virtual thread has a native frame on its stack, as below each initializer of a class.
     static boolean isPinned() {
         return done(() -> (boolean) IS_PINNED.invoke(SCOPE.invoke()));
+    }
+
+    /// Runs a task during which the running virtual thread keeps its carrier, even if it has to wait for a monitor.
+    static void runPinned(Runnable task) {
+        done(() -> PIN.invoke());
+        try {
+            task.run();
+        } finally {
+            done(() -> UNPIN.invoke());
+        }
     }
 
     static boolean isOver(Thread virtual) {

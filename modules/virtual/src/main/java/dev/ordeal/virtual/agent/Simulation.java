@@ -329,10 +329,15 @@ public final class Simulation {
         Thread thread = new Thread(null, task, "outside", 0, false);
         thread.setDaemon(true);
         threads.standsStill = true;
-        Jdk.start(thread);
-        while (!hasResult.get()) {
-            Jdk.park(false, 0);
-        }
+        // Linking a call takes monitors of the JDK that the work may hold. If this thread yielded
+        // at
+        // one, the simulation would go on, and its carrier could deadlock at the same monitor.
+        Jdk.runPinned(() -> {
+            Jdk.start(thread);
+            while (!hasResult.get()) {
+                Jdk.park(false, 0);
+            }
+        });
         threads.standsStill = false;
         if (task.state() == Future.State.SUCCESS) {
             return task.resultNow();
