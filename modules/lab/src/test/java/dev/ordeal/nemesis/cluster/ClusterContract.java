@@ -294,6 +294,22 @@ public abstract class ClusterContract extends NodeLifeContract {
         expectHealed(deaf);
     }
 
+    @Test
+    void aHealIsConfirmedAlthoughAnotherCutEndsDuringItsProbe() {
+        Injection forth = new Cut(Set.of(new Link(N2, N3)));
+        Injection back = new Cut(Set.of(new Link(N3, N2)));
+        strike(forth);
+        strike(back);
+        heal(forth);
+
+        CompletableFuture<ProbeResult> probing = cluster.probe(forth, false);
+        heal(back);
+
+        ProbeResult probe = loop.runUntil(probing);
+        assertThat(probe.asExpected()).as(probe.evidence()).isTrue();
+        expectHealed(back);
+    }
+
     /// Whether data from a node arrives if no acknowledgement returns. TCP sends nothing new after its retransmission time-out of
     /// 200 ms, so with real packets it depends on the speed of the machine whether a ping is earlier.
     protected boolean carriesWithoutAcknowledgement() {

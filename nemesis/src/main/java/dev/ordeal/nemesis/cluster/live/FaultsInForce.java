@@ -412,9 +412,20 @@ final class FaultsInForce {
         if (injection.hasSteps()) {
             return defined.probe(injection, expectEffect);
         }
-        return expectEffect
-                ? probeNow(injection, true)
-                : afterRecovery(() -> probeNow(injection, false));
+        Supplier<CompletableFuture<ProbeResult>> look =
+                expectEffect
+                        ? () -> probeNow(injection, true)
+                        : () -> afterRecovery(() -> probeNow(injection, false));
+        if (!(injection instanceof Injection.Cut)) {
+            return look.get();
+        }
+        // A ping also depends on other cuts, so it is repeated if one began or ended meanwhile.
+        Set<Link> cutBefore = DesiredState.of(withHeld()).cut();
+        return look.get()
+                .thenCompose(result ->
+                        result.asExpected() || DesiredState.of(withHeld()).cut().equals(cutBefore)
+                                ? CompletableFuture.completedFuture(result)
+                                : look.get());
     }
 
     private CompletableFuture<ProbeResult> probeNow(Injection injection, boolean expectEffect) {
