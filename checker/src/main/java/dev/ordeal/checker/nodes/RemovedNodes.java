@@ -38,8 +38,9 @@ public final class RemovedNodes {
 
     private static final String RULE = "only a voter becomes the leader";
 
-    /// The faults that neither restart a node nor keep messages from it. A replaced node returns without a log, and so cannot win.
-    private static final Set<String> HARMLESS = Set.of("clock", "membership", "replacement");
+    /// The faults that never explain why a node does not know that its removal is committed. `replacement` restarts the node, but with
+    /// an empty log, with which it cannot win an election.
+    private static final Set<String> NO_EXCUSE = Set.of("clock", "membership", "replacement");
 
     /// The faults that only keep messages from a node. Any other may restart it, such as a user's own.
     private static final Set<String> DELAYING =
@@ -159,7 +160,7 @@ public final class RemovedNodes {
     /// Whether a strike may have restarted the node, or kept from it the write that was acknowledged at `toldNanos`.
     private static boolean mayHideCommit(StrikeRecord strike, String node, long toldNanos) {
         String kind = strike.fault().kind();
-        if (HARMLESS.contains(kind)) {
+        if (NO_EXCUSE.contains(kind)) {
             return false;
         }
         boolean isNamed = strike.nodes().contains(node);

@@ -153,8 +153,7 @@ final class RemovedNodesTest {
         "clock, true",
         "replacement, true"
     })
-    void aStrikeBeforeTheSecondWriteExcusesANodeThatMayHaveMissedIt(
-            String kind, boolean isViolated) {
+    void aNodeMayBeElectedIfAStrikeKeptTheNewsOfTheCommitFromIt(String kind, boolean isViolated) {
         see("n1", 2, WITHOUT_N3);
         write();
         strike(kind, "n3");
@@ -166,7 +165,7 @@ final class RemovedNodesTest {
 
     @ParameterizedTest
     @CsvSource({"power, false", "a-users-own, false", "pause, true", "partition, true"})
-    void aLaterStrikeExcusesOnlyANodeThatMayHaveRestarted(String kind, boolean isViolated) {
+    void aNodeThatWasToldOfTheCommitMayBeElectedOnlyAfterARestart(String kind, boolean isViolated) {
         see("n1", 2, WITHOUT_N3);
         write();
         write();

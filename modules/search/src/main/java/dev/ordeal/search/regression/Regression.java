@@ -99,7 +99,8 @@ public record Regression(
                 .toList();
     }
 
-    /// Returns what a retest needs in order to show a finding of the serial check; empty for any other finding.
+    /// Returns the [Exposure] of a finding of the check `serial`, or a guess from its symptom if none was recorded. Empty for a finding of
+    /// any other check.
     Optional<Exposure> findSerialExposure() {
         return Optional.ofNullable(expected)
                 .filter(bug -> plan.isSerialCheck(bug.check()))
@@ -107,8 +108,8 @@ public record Regression(
                         Objects.requireNonNullElse(exposure, Exposure.ofSymptom(bug.symptom())));
     }
 
-    /// Lists the kinds of fault that a retest must inject. A fix of a finding of the serial check may remove the call that was delayed,
-    /// so [SerialTries] demands delays at today's calls instead.
+    /// Lists the kinds of fault that a retest must inject. It leaves out `hold` and `starve` for a finding of the check `serial`, because a
+    /// fix may remove the call that they delayed. [SerialTries] checks that the fixed program's calls were delayed.
     List<String> listNeededFaults() {
         Set<String> delays = Set.of(CallFault.HOLD.kind(), CallFault.STARVE.kind());
         return findSerialExposure().isEmpty()

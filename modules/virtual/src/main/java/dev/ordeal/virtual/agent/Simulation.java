@@ -329,9 +329,9 @@ public final class Simulation {
         Thread thread = new Thread(null, task, "outside", 0, false);
         thread.setDaemon(true);
         threads.standsStill = true;
-        // Linking a call takes monitors of the JDK that the work may hold. If this thread yielded
-        // at
-        // one, the simulation would go on, and its carrier could deadlock at the same monitor.
+        // The first call of Jdk.park is linked under a monitor of the JDK that the work may hold.
+        // Unpinned, this thread would unmount there, and only the scheduler could resume it. The
+        // scheduler may queue behind it at the same monitor, and then both wait for ever.
         Jdk.runPinned(() -> {
             Jdk.start(thread);
             while (!hasResult.get()) {

@@ -412,20 +412,21 @@ final class FaultsInForce {
         if (injection.hasSteps()) {
             return defined.probe(injection, expectEffect);
         }
-        Supplier<CompletableFuture<ProbeResult>> look =
+        Supplier<CompletableFuture<ProbeResult>> probeOnce =
                 expectEffect
                         ? () -> probeNow(injection, true)
                         : () -> afterRecovery(() -> probeNow(injection, false));
         if (!(injection instanceof Injection.Cut)) {
-            return look.get();
+            return probeOnce.get();
         }
         // A ping also depends on other cuts, so it is repeated if one began or ended meanwhile.
         Set<Link> cutBefore = DesiredState.of(withHeld()).cut();
-        return look.get()
+        return probeOnce
+                .get()
                 .thenCompose(result ->
                         result.asExpected() || DesiredState.of(withHeld()).cut().equals(cutBefore)
                                 ? CompletableFuture.completedFuture(result)
-                                : look.get());
+                                : probeOnce.get());
     }
 
     private CompletableFuture<ProbeResult> probeNow(Injection injection, boolean expectEffect) {
