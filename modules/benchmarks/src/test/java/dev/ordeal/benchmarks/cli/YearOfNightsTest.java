@@ -100,7 +100,7 @@ final class YearOfNightsTest {
         List<String> records = bug.trail().records();
 
         assertThat(bug.count().gone()).isTrue();
-        assertThat(records.stream().filter(name -> Files.exists(run(name))))
+        assertThat(bug.recordsByValue().stream().filter(name -> Files.exists(run(name))))
                 .hasSizeLessThanOrEqualTo(3)
                 .contains(
                         records.getFirst(),
