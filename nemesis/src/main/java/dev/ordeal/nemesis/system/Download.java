@@ -11,7 +11,8 @@ public interface Download {
     /// The licence of the files: `Apache-2.0`.
     String licence();
 
-    /// The number, source and size of the files: `12 files from Maven Central, 14.1 MB`. It may ask a package manager.
+    /// The number and source of the files, and their size if it is known: `12 files from Maven Central, 14.1 MB`.
+    /// It must be quick, because lists of systems call it for each version.
     String contents();
 
     /// Whether all files are in the cache, so that no network is needed.

@@ -6,7 +6,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -15,8 +14,6 @@ import java.util.stream.Stream;
 ///
 /// @param names all necessary packages, because dependencies are not added
 record DebianPackages(List<String> names) implements Fetched.Source {
-    private static final Pattern SIZE = Pattern.compile("(?m)^'\\S+' \\S+ (\\d+)");
-
     /// The names of the packages in this release. For 64-bit times, Debian 13 and Ubuntu 24.04 renamed many libraries: `libaio1` became
     /// `libaio1t64`.
     ///
@@ -38,18 +35,10 @@ record DebianPackages(List<String> names) implements Fetched.Source {
         return inRelease(names, Commands.run(command, Path.of("/")));
     }
 
+    /// The number of packages. Their size is left out, because apt takes seconds to load its lists, and `ordeal systems` asks for each version.
     @Override
     public String contents() {
-        String packages = Plural.plain(names.size(), "Debian package");
-        try {
-            List<String> command = new ArrayList<>(List.of("apt-get", "--print-uris", "download"));
-            command.addAll(inThisRelease());
-            Matcher sizes = SIZE.matcher(Commands.run(command, Path.of("/")));
-            long bytes = sizes.results().mapToLong(found -> Long.parseLong(found.group(1))).sum();
-            return packages + ", " + PinnedFiles.size(bytes);
-        } catch (IOException e) {
-            return packages + ", of unknown size";
-        }
+        return Plural.plain(names.size(), "Debian package");
     }
 
     @Override

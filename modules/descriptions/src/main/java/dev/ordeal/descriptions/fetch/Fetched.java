@@ -165,7 +165,7 @@ public record Fetched(
     }
 
     public interface Source {
-        /// A description of the download, with its size.
+        /// A description of the download, with its size if that is pinned. It starts no program.
         String contents();
 
         /// Downloads all files into an empty folder.

@@ -58,7 +58,7 @@ record PinnedFiles(URI central, Path repository, ProxySelector proxies, List<Pin
         return Plural.plain(pins.size(), "file") + " from Maven Central, " + size(bytes);
     }
 
-    static String size(long bytes) {
+    private static String size(long bytes) {
         return String.format(Locale.ROOT, "%.1f MB", bytes / 1e6);
     }
 

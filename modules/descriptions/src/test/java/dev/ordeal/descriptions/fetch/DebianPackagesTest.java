@@ -51,4 +51,10 @@ final class DebianPackagesTest {
     void anUnknownPackageKeepsItsName() {
         assertThat(DebianPackages.inRelease(List.of("libaio1"), "")).containsExactly("libaio1");
     }
+
+    @Test
+    void packagesAreDescribedWithoutAskingApt() {
+        assertThat(new DebianPackages(List.of("libaio1", "rsync")).contents())
+                .isEqualTo("2 Debian packages");
+    }
 }
