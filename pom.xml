@@ -240,14 +240,9 @@
         <version>5.5.1</version>
       </dependency>
       <dependency>
-        <groupId>org.apache.httpcomponents.client5</groupId>
-        <artifactId>httpclient5</artifactId>
-        <version>5.7</version>
-      </dependency>
-      <dependency>
         <groupId>io.airlift</groupId>
-        <artifactId>aircompressor</artifactId>
-        <version>2.0.3</version>
+        <artifactId>aircompressor-v3</artifactId>
+        <version>3.18</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>
@@ -264,7 +259,7 @@
         <artifactId>jgrapht-core</artifactId>
         <version>1.5.3</version>
         <exclusions>
-          <!-- Only one measure of centrality needs it. The judge with all that it needs is to stay below 7 MB. -->
+          <!-- Only one measure of centrality needs it. -->
           <exclusion>
             <groupId>org.apfloat</groupId>
             <artifactId>apfloat</artifactId>
@@ -291,11 +286,6 @@
         <groupId>org.hdrhistogram</groupId>
         <artifactId>HdrHistogram</artifactId>
         <version>2.2.2</version>
-      </dependency>
-      <dependency>
-        <groupId>org.webjars.npm</groupId>
-        <artifactId>uplot</artifactId>
-        <version>1.6.30</version>
       </dependency>
       <dependency>
         <groupId>org.ow2.asm</groupId>

@@ -38,6 +38,11 @@
       <artifactId>ordeal-lab</artifactId>
     </dependency>
     <dependency>
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <!-- The messages and stubs of etcd. They use the gRPC library of our own clients, so the transport of jetcd is not needed. -->
       <groupId>io.etcd</groupId>
       <artifactId>jetcd-grpc</artifactId>

@@ -90,9 +90,11 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <!-- Optional, because a project that uses this jar as a library chooses its own provider of SLF4J. -->
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
       <scope>runtime</scope>
+      <optional>true</optional>
     </dependency>
   </dependencies>
 

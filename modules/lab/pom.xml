@@ -73,6 +73,13 @@
       <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
+      <!-- Optional, because a project that uses this jar as a library chooses its own provider of SLF4J. -->
+      <groupId>ch.qos.logback</groupId>
+      <artifactId>logback-classic</artifactId>
+      <scope>runtime</scope>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>dev.ordeal</groupId>
       <artifactId>ordeal-junit</artifactId>
       <scope>test</scope>

@@ -4,8 +4,8 @@ import static dev.ordeal.checker.io.Json.JSON;
 
 import dev.ordeal.checker.io.NotTextException;
 import dev.ordeal.checker.io.TextFiles;
-import io.airlift.compress.MalformedInputException;
-import io.airlift.compress.zstd.ZstdInputStream;
+import io.airlift.compress.v3.MalformedInputException;
+import io.airlift.compress.v3.zstd.ZstdInputStream;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -46,7 +46,7 @@ record PlainFile(Path path, boolean copied) implements AutoCloseable {
             }
             return switch (readMagic(file)) {
                 case GZIP -> unpack(file, "gzip", GZIPInputStream::new);
-                case ZSTD -> unpack(file, "zstd", ZstdInputStream::new);
+                case ZSTD -> unpack(file, "zstd", ZstdInputStream::create);
                 default -> new PlainFile(file, false).inUtf8();
             };
         } catch (IOException e) {

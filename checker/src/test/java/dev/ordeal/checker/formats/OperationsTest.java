@@ -607,7 +607,7 @@ class OperationsTest {
     void filesPackedWithZstdAreRead() throws IOException {
         Path file = directory.resolve("history.zst");
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
-        try (OutputStream out = new io.airlift.compress.zstd.ZstdOutputStream(packed)) {
+        try (OutputStream out = new io.airlift.compress.v3.zstd.ZstdOutputStream(packed)) {
             out.write(events("0", "1000").getBytes(java.nio.charset.StandardCharsets.UTF_8));
         }
         Files.write(file, packed.toByteArray());

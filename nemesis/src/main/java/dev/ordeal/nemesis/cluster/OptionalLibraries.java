@@ -19,7 +19,8 @@ public enum OptionalLibraries {
             "outside services need org.bouncycastle:bcprov-jdk18on on the class path"),
     JNA(
             "com.sun.jna.Native",
-            "slow links between network namespaces need net.java.dev.jna:jna on the class path");
+            "slow links between network namespaces need net.java.dev.jna:jna on the class path"),
+    SLF4J("org.slf4j.LoggerFactory", "the log needs org.slf4j:slf4j-api on the class path");
 
     /// A class of the libraries.
     private final String type;

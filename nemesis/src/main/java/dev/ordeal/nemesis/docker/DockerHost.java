@@ -30,6 +30,7 @@ import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.NodeDisks;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.cluster.OldVersionException;
+import dev.ordeal.nemesis.cluster.ToolLog;
 import dev.ordeal.nemesis.cluster.Watchdog;
 import dev.ordeal.nemesis.cluster.live.PublishedHost;
 import dev.ordeal.nemesis.cluster.logs.AssertingShell;
@@ -79,8 +80,6 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Runs nodes as containers, which it knows by their ids.
 ///
@@ -95,7 +94,7 @@ final class DockerHost extends PublishedHost<String> {
             Pattern.compile(
                     "unable to find (user|group)|executable file not found|exec: \"|exec format error|not a directory");
 
-    private static final Logger LOG = LoggerFactory.getLogger(DockerHost.class);
+    private static final ToolLog LOG = new ToolLog(DockerHost.class);
     private static final Path INSIDE = Path.of("/node");
 
     /// If the helper cannot shift clocks, this gives the program the file with the offset for libfaketime.

@@ -10,6 +10,7 @@ import com.github.dockerjava.core.RemoteApiVersion;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Deadline;
+import dev.ordeal.nemesis.cluster.ToolLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,12 +22,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Starts containers with docker-java alone.
 final class DockerJavaLauncher implements ContainerLauncher {
-    private static final Logger LOG = LoggerFactory.getLogger(DockerJavaLauncher.class);
+    private static final ToolLog LOG = new ToolLog(DockerJavaLauncher.class);
 
     /// On a machine with much other work the first answer may take longer than ten seconds.
     private static final Duration PATIENCE = Deadline.LIMIT.dividedBy(2);

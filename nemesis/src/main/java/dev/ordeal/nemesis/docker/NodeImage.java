@@ -14,6 +14,7 @@ import com.github.dockerjava.api.model.BuildResponseItem;
 import com.github.dockerjava.api.model.ContainerConfig;
 import com.github.dockerjava.api.model.Image;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.ToolLog;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.LendsJava;
 import java.io.IOException;
@@ -36,13 +37,11 @@ import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The image for nodes. If it comes from a folder, each run builds it, because only the engine's cache knows all that it depends on. Its
 /// name has a digest of the folder, so that the two versions of an upgrade share an image only if their folders are equal.
 record NodeImage(String name) {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeImage.class);
+    private static final ToolLog LOG = new ToolLog(NodeImage.class);
     private static final String REPOSITORY = "ordeal-node";
 
     /// The tag of images that are made here; others, such as the one for compose, have other tags.

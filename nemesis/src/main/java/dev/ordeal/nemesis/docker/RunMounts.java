@@ -5,6 +5,7 @@ import com.github.dockerjava.api.model.AccessMode;
 import com.github.dockerjava.api.model.Bind;
 import com.github.dockerjava.api.model.Volume;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.ToolLog;
 import dev.ordeal.nemesis.transfer.DirectoryCopy;
 import dev.ordeal.nemesis.transfer.FileServer;
 import dev.ordeal.nemesis.transfer.MountedDirectory;
@@ -19,13 +20,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// The directories that the containers of a run mount. They are bind mounts if the engine can use our files. An engine in
 /// a virtual machine may not see them, and SELinux may keep containers out; the containers then get copies in volumes.
 final class RunMounts implements AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(RunMounts.class);
+    private static final ToolLog LOG = new ToolLog(RunMounts.class);
     private static final int SAMPLED_FILES = 20;
 
     private final DockerClient docker;

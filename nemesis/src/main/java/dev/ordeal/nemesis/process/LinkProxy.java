@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.process;
 
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.cluster.RunThreads;
+import dev.ordeal.nemesis.cluster.ToolLog;
 import dev.ordeal.nemesis.system.Address;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,8 +32,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Forwards the bytes between nodes, and holds them back on links that are cut.
 ///
@@ -90,11 +89,6 @@ public final class LinkProxy implements AutoCloseable {
         this.selector = selector;
         this.echo = Splice.serve(client -> Splice.pump(client, client));
         this.echoAddress = Splice.address(echo);
-    }
-
-    /// Not a constant, because the start of the logging library costs more than all forwarding of a short run.
-    private static Logger log() {
-        return LoggerFactory.getLogger(LinkProxy.class);
     }
 
     public static LinkProxy open() throws IOException {
@@ -250,7 +244,7 @@ public final class LinkProxy implements AutoCloseable {
                 key.channel().close();
             }
         } catch (IOException | RuntimeException e) {
-            log().error("the links between the nodes broke", e);
+            new ToolLog(LinkProxy.class).error("the links between the nodes broke", e);
             throw new IllegalStateException(e);
         } finally {
             ended.complete(null);
@@ -276,7 +270,8 @@ public final class LinkProxy implements AutoCloseable {
             }
         } catch (IOException e) {
             // There are no free descriptors, or the opener has closed the connection and knows it.
-            log().warn("{}: a connection was not accepted: {}", link, e.getMessage());
+            new ToolLog(LinkProxy.class)
+                    .warn("{}: a connection was not accepted: {}", link, e.getMessage());
         }
     }
 

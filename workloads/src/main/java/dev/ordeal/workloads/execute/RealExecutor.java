@@ -8,6 +8,7 @@ import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.SuspensionWatch;
+import dev.ordeal.nemesis.cluster.ToolLog;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.workloads.plan.RunDefaults;
@@ -27,7 +28,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
-import org.slf4j.LoggerFactory;
 
 /// Runs plans in real time: on processes, in network namespaces or containers, or on attached nodes.
 record RealExecutor(Cancellation cancellation) implements Executor {
@@ -104,7 +104,7 @@ record RealExecutor(Cancellation cancellation) implements Executor {
         try {
             cluster.close();
         } catch (RuntimeException e) {
-            LoggerFactory.getLogger(RealExecutor.class).warn("the clean-up failed", e);
+            new ToolLog(RealExecutor.class).warn("the clean-up failed", e);
             session.note("warning: the clean-up failed: " + Failure.inOneLine(e));
         }
     }

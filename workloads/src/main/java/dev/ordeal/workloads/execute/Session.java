@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Drive;
 import dev.ordeal.nemesis.cluster.EventLoop;
+import dev.ordeal.nemesis.cluster.ToolLog;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RecordException;
@@ -38,7 +39,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /// One recorded run: its directory, its current plan and its [options][SessionOptions]. An [Executor] takes it through the steps that
 /// all kinds of cluster share, and these steps write the record.
@@ -139,7 +139,7 @@ public final class Session {
             return judged;
         } catch (RuntimeException | OutOfMemoryError e) {
             if (hasStoredPlan) {
-                LoggerFactory.getLogger(Session.class).error("the run failed", e);
+                new ToolLog(Session.class).error("the run failed", e);
                 markAsFailed(e);
             } else {
                 directory.delete();
@@ -244,7 +244,7 @@ public final class Session {
         try {
             ResultsSite.update(List.of(directory));
         } catch (RecordException | OutOfMemoryError e) {
-            LoggerFactory.getLogger(Session.class).warn("the site of all runs is out of date", e);
+            new ToolLog(Session.class).warn("the site of all runs is out of date", e);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.descriptions.fetch;
 
+import dev.ordeal.nemesis.cluster.ToolLog;
 import dev.ordeal.nemesis.cluster.UserCache;
 import dev.ordeal.nemesis.system.Download;
 import java.io.File;
@@ -20,15 +21,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// One version of a system in the user's cache. It is complete or absent: a download gets its name only after all files have
 /// arrived and were verified.
 public record Fetched(
         Path cache, String system, String version, String licence, List<Source> sources)
         implements Download {
-    private static final Logger LOG = LoggerFactory.getLogger(Fetched.class);
+    private static final ToolLog LOG = new ToolLog(Fetched.class);
 
     /// The files in the `pins.txt` beside this class. Each line has the version, perhaps behind the system (`galera@debian`), and a file
     /// of Maven Central with its bytes and its SHA-256, or a Debian package. All necessary packages are there, because dependencies are

@@ -3,7 +3,7 @@ package dev.ordeal.descriptions.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.checker.io.TextFiles;
-import io.airlift.compress.zstd.ZstdInputStream;
+import io.airlift.compress.v3.zstd.ZstdInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
+import java.util.zip.Inflater;
+import java.util.zip.InflaterInputStream;
 import org.apache.commons.io.input.BOMInputStream;
-import org.apache.hc.client5.http.entity.DeflateInputStream;
 import org.apache.hc.core5.http.ContentType;
 
 /// Decodes the body of a response: first its `Content-Encoding`, then its characters.
@@ -66,10 +67,24 @@ public final class BodyText {
         InputStream in = new ByteArrayInputStream(bytes);
         return switch (coding) {
             case "gzip", "x-gzip" -> new GZIPInputStream(in);
-            case "deflate" -> new DeflateInputStream(in);
+            case "deflate" ->
+                    new InflaterInputStream(in, new Inflater(!hasZlibHeader(bytes))) {
+                        @Override
+                        public void close() {
+                            inf.close();
+                        }
+                    };
+            // The decoder in Java, because a client may run in a simulation.
             case "zstd" -> new ZstdInputStream(in);
             default -> in;
         };
+    }
+
+    /// Whether the data begins as RFC 1950 says. Some servers send raw deflate data without that wrapper.
+    private static boolean hasZlibHeader(byte[] bytes) {
+        return bytes.length >= 2
+                && (bytes[0] & 0x8F) == 8
+                && Short.toUnsignedInt(ByteBuffer.wrap(bytes).getShort()) % 31 == 0;
     }
 
     /// Decodes by the byte order mark, or else by the header, or else as UTF-8.

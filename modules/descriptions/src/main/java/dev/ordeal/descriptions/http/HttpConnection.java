@@ -1,7 +1,6 @@
 package dev.ordeal.descriptions.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -23,14 +22,13 @@ import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.impl.DefaultConnectionReuseStrategy;
 import org.apache.hc.core5.http.impl.io.ChunkedInputStream;
 import org.apache.hc.core5.http.impl.io.ContentLengthInputStream;
-import org.apache.hc.core5.http.impl.io.DefaultHttpRequestWriter;
 import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParser;
 import org.apache.hc.core5.http.impl.io.IdentityInputStream;
 import org.apache.hc.core5.http.impl.io.SessionInputBufferImpl;
-import org.apache.hc.core5.http.impl.io.SessionOutputBufferImpl;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
 import org.apache.hc.core5.http.message.LazyLaxLineParser;
 import org.apache.hc.core5.http.message.MessageSupport;
+import org.apache.hc.core5.http.message.RequestLine;
 
 /// A connection to a server of HTTP/1.1 that carries one request at a time, on the caller's thread. The JDK's client hands each
 /// request from thread to thread, which takes a sixth of a run of etcd in virtual time.
@@ -88,15 +86,23 @@ public final class HttpConnection implements AutoCloseable {
         if (body.length > 0 || List.of("POST", "PUT", "PATCH").contains(method)) {
             request.addHeader("Content-Length", body.length);
         }
-        var bytes = new SessionOutputBufferImpl(BUFFER_BYTES + body.length, UTF_8.newEncoder());
-        try {
-            new DefaultHttpRequestWriter().write(request, bytes, out);
-        } catch (HttpException e) {
-            throw new IOException(e);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        writeLine(new RequestLine(request).toString(), bytes);
+        for (Header header : request.getHeaders()) {
+            writeLine(header.getName() + ": " + header.getValue(), bytes);
         }
-        bytes.write(body, out);
-        bytes.flush(out);
+        writeLine("", bytes);
+        bytes.writeBytes(body);
+        bytes.writeTo(out);
+        out.flush();
         return request;
+    }
+
+    /// Writes a line of the head. HttpCore's writer would replace some bytes that a cookie may have.
+    private static void writeLine(String line, ByteArrayOutputStream bytes) {
+        bytes.writeBytes(HeaderText.encode(line));
+        bytes.write('\r');
+        bytes.write('\n');
     }
 
     /// Reads the head of the response to the request that was written.
@@ -150,10 +156,13 @@ public final class HttpConnection implements AutoCloseable {
                 boolean isList = header.getName().equalsIgnoreCase("Link");
                 headers.merge(
                         header.getName(),
-                        header.getValue(),
+                        HeaderText.decode(header.getValue()),
                         (first, next) -> isList ? first + ", " + next : next);
             }
-            setCookies = Stream.of(head.getHeaders("Set-Cookie")).map(Header::getValue).toList();
+            setCookies =
+                    Stream.of(head.getHeaders("Set-Cookie"))
+                            .map(header -> HeaderText.decode(header.getValue()))
+                            .toList();
             isLast = !DefaultConnectionReuseStrategy.INSTANCE.keepAlive(request, head, null);
             if (MessageSupport.canResponseHaveBody(request.getMethod(), head)) {
                 in = openBody();

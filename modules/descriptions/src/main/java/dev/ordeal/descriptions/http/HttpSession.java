@@ -8,10 +8,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import javax.net.ssl.SSLException;
-import org.apache.hc.client5.http.utils.DateUtils;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -69,18 +67,14 @@ public final class HttpSession implements AutoCloseable {
             long seconds =
                     typed.matches("\\d{1,18}")
                             ? Long.parseLong(typed)
-                            : parseDate(typed).map(this::secondsUntil).orElse(0L);
+                            : HttpDates.parse(typed).map(this::secondsUntil).orElse(0L);
             return Math.clamp(seconds, 0, 86_400);
         }
 
         /// By the server's clock, if it tells that.
         private long secondsUntil(Instant time) {
-            Instant now = parseDate(headers.getOrDefault("Date", "")).orElseGet(Instant::now);
+            Instant now = HttpDates.parse(headers.getOrDefault("Date", "")).orElseGet(Instant::now);
             return Duration.between(now, time).toSeconds();
-        }
-
-        private static Optional<Instant> parseDate(String text) {
-            return Optional.ofNullable(DateUtils.parseStandardDate(text));
         }
     }
 

@@ -3,8 +3,8 @@ package dev.ordeal.descriptions.image;
 import static dev.ordeal.checker.io.Json.JSON;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.airlift.compress.MalformedInputException;
-import io.airlift.compress.zstd.ZstdInputStream;
+import io.airlift.compress.v3.MalformedInputException;
+import io.airlift.compress.v3.zstd.ZstdInputStream;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,7 +46,7 @@ final class SavedImages {
             }
         } catch (MalformedInputException e) {
             throw new IOException(
-                    "%s cannot be unpacked: its zstd data is damaged, or has a window above 8 MiB (zstd --long) or skippable frames (zstd:chunked), which are not supported. Save it uncompressed or with gzip, or load it into Docker and leave it out of compose.images"
+                    "%s cannot be unpacked: its zstd data is damaged, or needs a larger window than Ordeal supports (zstd --long). Save it uncompressed or with gzip, or load it into Docker and leave it out of compose.images"
                             .formatted(file),
                     e);
         } catch (IOException e) {
@@ -109,7 +109,7 @@ final class SavedImages {
         in.reset();
         return switch (magic) {
             case GZIP -> new GZIPInputStream(in, BUFFER_BYTES);
-            case ZSTD -> new ZstdInputStream(in);
+            case ZSTD -> ZstdInputStream.create(in);
             default -> in;
         };
     }

@@ -4,7 +4,6 @@ import dev.ordeal.descriptions.http.HttpSession;
 import dev.ordeal.descriptions.http.Payload;
 import java.io.IOException;
 import java.net.ConnectException;
-import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -43,12 +42,7 @@ record Hop(HttpSession.Request request, OwnServices.Server server) {
 
     /// The request that a browser sends after a redirect. Another service gets no credentials.
     Hop redirected(HttpSession.Response response, OwnServices services) throws ConnectException {
-        // A header was read as Latin-1, but servers write UTF-8 into this one.
-        byte[] location =
-                response.headers()
-                        .getOrDefault("Location", "")
-                        .getBytes(StandardCharsets.ISO_8859_1);
-        Hop next = to(new String(location, StandardCharsets.UTF_8), services);
+        Hop next = to(response.headers().getOrDefault("Location", ""), services);
         HttpSession.Request moved = next.request;
         if (!next.server.isSameService()) {
             moved = moved.with("Authorization", null).with("Cookie", null);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import org.apache.hc.client5.http.cookie.Cookie;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,7 +24,7 @@ final class CookieJarTest {
                 "Expires=Sat, 09 Jun 2001 10:18:14 GMT; Expires=never"
             })
     void aDateIsReadInEachOfItsForms(String attributes) {
-        assertThat(parse(attributes).getExpiryInstant()).isEqualTo("2001-06-09T10:18:14Z");
+        assertThat(parse(attributes).expiry()).isEqualTo("2001-06-09T10:18:14Z");
     }
 
     @ParameterizedTest
@@ -34,7 +33,8 @@ final class CookieJarTest {
         Instant before = Instant.now();
         Cookie cookie = parse(attributes);
 
-        assertThat(cookie.getExpiryInstant().minusSeconds(14)).isBetween(before, Instant.now());
+        assertThat(cookie.expiry())
+                .isBetween(before.plusSeconds(14), Instant.now().plusSeconds(14));
     }
 
     @ParameterizedTest
@@ -48,12 +48,12 @@ final class CookieJarTest {
                 "SameSite"
             })
     void aMalformedAttributeLeavesASessionCookie(String attribute) {
-        assertThat(parse(attribute).getExpiryInstant()).isNull();
+        assertThat(parse(attribute).expiry()).isNull();
     }
 
     @Test
     void aHugeAgeDoesNotOverflow() {
-        assertThat(parse("Max-Age=" + "9".repeat(30)).isExpired(Instant.now())).isFalse();
+        assertThat(parse("Max-Age=" + "9".repeat(30)).isExpired()).isFalse();
     }
 
     @ParameterizedTest
@@ -77,7 +77,7 @@ final class CookieJarTest {
     }
 
     private static Cookie parse(String attributes) {
-        return CookieJar.parse("user=1; " + attributes, "/").orElseThrow();
+        return Cookie.parse("user=1; " + attributes, "/").orElseThrow();
     }
 
     private static HttpSession.Response setting(String cookie) {

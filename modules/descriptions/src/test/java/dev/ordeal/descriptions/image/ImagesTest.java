@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.ordeal.descriptions.fetch.Fetched;
 import dev.ordeal.descriptions.image.UnpackedImage.MountPoint;
 import dev.ordeal.nemesis.system.Container.Owner;
-import io.airlift.compress.zstd.ZstdOutputStream;
+import io.airlift.compress.v3.zstd.ZstdOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -143,16 +143,19 @@ final class ImagesTest {
     }
 
     @Test
-    void unsupportedZstdIsExplained() throws IOException {
+    void zstdMayHaveSkippableFramesAndItsDamageIsExplained() throws IOException {
         Path packed = folder.resolve("images.tar.zst");
         try (OutputStream out = new ZstdOutputStream(Files.newOutputStream(packed))) {
             Files.copy(save("file=text"), out);
         }
         byte[] skippableFrame = HexFormat.of().parseHex("502a4d180400000000000000");
         Files.write(packed, skippableFrame, StandardOpenOption.APPEND);
+        assertThat(unpack(packed).root().resolve("file")).hasContent("text");
 
-        assertThatThrownBy(() -> unpack(packed))
-                .hasMessageContainingAll("images.tar.zst", "skippable frames", "gzip");
+        Path damaged = Files.copy(packed, folder.resolve("damaged.tar.zst"));
+        Files.writeString(damaged, "no frame of zstd", StandardOpenOption.APPEND);
+        assertThatThrownBy(() -> unpack(damaged))
+                .hasMessageContainingAll("damaged.tar.zst", "zstd data is damaged", "gzip");
     }
 
     @Test

@@ -16,7 +16,7 @@ import dev.ordeal.nemesis.client.ReportingClient;
 import dev.ordeal.nemesis.client.ResponseLog;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Placement;
-import io.airlift.compress.zstd.ZstdOutputStream;
+import io.airlift.compress.v3.zstd.ZstdOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -48,6 +48,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Bodies, redirects, kept URLs, pages, polling and GraphQL against a server on loopback. Its prepared responses are
 /// `STATUS BODY|HEADER|HEADER`, with one character for each byte.
@@ -285,6 +286,25 @@ final class RequestsTest {
         assertThat(responses.all())
                 .extracting(Responses.Response::status)
                 .containsExactly(307, 303, 302, 200);
+    }
+
+    /// The values have one character for each byte: UTF-8 with bytes from 0x80 to 0x9F and a wide space at its end, Latin-1, the UTF-8
+    /// of a private use character, and escapes in quotes.
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\u00e2\u0082\u00ac\u00e3\u0080\u0080",
+                "caf\u00e9\u0085",
+                "\u00ef\u009e\u0080",
+                "\"a\\054b\""
+            })
+    void aCookieIsSentBackWithItsBytes(String value) throws Exception {
+        String operation = "{http: GET /, redirects: 1, headers: {Cookie: own=\u00e9}}";
+
+        var _ = buy(operation, "302|Location: /a|Set-Cookie: id=" + value + "; Path=/", "200");
+
+        assertThat(received.getLast().headers.getFirst("Cookie"))
+                .isEqualTo("own=\u00c3\u00a9; id=" + value);
     }
 
     @Test

@@ -27,7 +27,7 @@ import java.util.zip.GZIPOutputStream;
 /// Recorded values reach the page in two ways only: as escaped text, and in a block of JSON that cannot end its element. The page's
 /// security policy allows only the scripts that it was made with, by their hash, so even a mistake here could run nothing.
 public final class HtmlPage {
-    private static final String CHARTS = "/META-INF/resources/webjars/uplot/1.6.30/";
+    private static final String CHARTS = "uplot/";
     private static final String DIRECTIONS =
             "\u061c\u200e\u200f\u202a\u202b\u202c\u202d\u202e\u2066\u2067\u2068\u2069";
     private static final Pattern PLACE = Pattern.compile("@([A-Z]+)@");
@@ -43,13 +43,13 @@ public final class HtmlPage {
             String template, Map<String, String> parts, String json, List<String> scripts) {
         List<String> all = new ArrayList<>();
         if (template.contains("@LICENCE@")) {
-            all.add(own(CHARTS + "dist/uPlot.iife.min.js").strip());
+            all.add(own(CHARTS + "uPlot.iife.min.js").strip());
         }
         List.of("blocks.js", "finding.js", "words.js", "address.js")
                 .forEach(name -> all.add(own(name)));
         all.addAll(scripts);
         Map<String, String> filled = new HashMap<>(parts);
-        filled.put("STYLE", own(CHARTS + "dist/uPlot.min.css") + own("page.css"));
+        filled.put("STYLE", own(CHARTS + "uPlot.min.css") + own("page.css"));
         filled.put("HASHES", all.stream().map(HtmlPage::hash).collect(joining(" ")));
         filled.put("DATA", embedded(json));
         filled.put("LICENCE", own(CHARTS + "LICENSE").replace("--", "- -").strip());

@@ -17,6 +17,7 @@ import dev.ordeal.nemesis.cluster.ExitWords;
 import dev.ordeal.nemesis.cluster.NodeHost;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.cluster.RunThreads;
+import dev.ordeal.nemesis.cluster.ToolLog;
 import dev.ordeal.nemesis.cluster.logs.AssertionFiles;
 import dev.ordeal.nemesis.cluster.logs.Assertions;
 import dev.ordeal.nemesis.cluster.logs.CrashSites;
@@ -179,7 +180,7 @@ public final class NodeWatch implements AutoCloseable {
             } catch (RuntimeException e) {
                 // The engine or a command of the user failed. The next look catches up, unless the
                 // host has reported an incident that ends the run.
-                org.slf4j.LoggerFactory.getLogger(NodeWatch.class).debug("nodes not watched", e);
+                new ToolLog(NodeWatch.class).debug("nodes not watched", e);
             }
         }
     }

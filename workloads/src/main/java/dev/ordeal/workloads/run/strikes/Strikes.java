@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ProbeResult;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.cluster.ToolLog;
 import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Course;
@@ -34,7 +35,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /// Runs the planned strikes. For each one it chooses the nodes, injects the fault, probes it, waits, lifts it, and probes
 /// again. Strikes that overlap in the plan run concurrently. The others follow one another, also if the one before
@@ -593,7 +593,7 @@ public final class Strikes {
                 })
                 .thenCompose(over -> strikeProbe.runBeforeLift())
                 .exceptionally(failure -> {
-                    LoggerFactory.getLogger(Strikes.class).warn("{} failed", strike, failure);
+                    new ToolLog(Strikes.class).warn("{} failed", strike, failure);
                     Throwable cause =
                             failure instanceof CompletionException && failure.getCause() != null
                                     ? failure.getCause()
