@@ -7,6 +7,7 @@ import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.results.publish.Publication;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.Secrets;
+import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.workloads.session.RunOrigin;
 import dev.ordeal.workloads.session.SystemSecrets;
 import java.io.File;
@@ -44,6 +45,9 @@ final class PublishCommand extends OrdealCommand {
         Publication publication = new Publication(results.folder());
         publication.forEachTextInData(PublishCommand::registerIfDescription);
         System.getenv().forEach(Secrets.KNOWN::addVariable);
+        if (ResultsSite.exists(results.folder()) && Files.isWritable(results.folder())) {
+            new ResultsSite(results.folder()).removeDeadLinks();
+        }
         Publication.Copied copied = publication.copyTo(target);
         copied.damaged().forEach(file -> err().println("left out, because it is damaged: " + file));
         out().printf("copied %s to %s%n", Plural.of(copied.files(), "masked file"), target);

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -25,7 +26,7 @@ import java.util.regex.Pattern;
 /// Serves a folder to programs on this machine that know its URL. All users can connect to the port, so each path begins with a random
 /// token. A cookie would not do, because browsers send it to every port of a host.
 ///
-/// The file server of the JDK follows no links, and shows no hidden files.
+/// The file server of the JDK follows no links, and shows no hidden files. The link `latest` is answered with a redirect.
 final class ResultsServer implements AutoCloseable {
     private static final int TOKEN_BYTES = 16;
 
@@ -36,6 +37,8 @@ final class ResultsServer implements AutoCloseable {
     /// Browsers would download these files instead of showing them. No part of the path is empty or begins with a dot.
     private static final Pattern TEXT =
             Pattern.compile("(/[^./\\\\\\x00][^/\\\\\\x00]*)+\\.(log|jsonl|md|txt|times|ya?ml)");
+
+    private static final String LATEST = "/latest";
 
     private final HttpServer server;
 
@@ -50,11 +53,12 @@ final class ResultsServer implements AutoCloseable {
         Path root = folder.toRealPath();
         HttpHandler files =
                 exchange -> {
-                    Optional<Path> text =
-                            textFile(
-                                    root,
-                                    exchange.getRequestURI().getPath().substring(prefix.length()));
-                    if (text.isPresent()) {
+                    String path = exchange.getRequestURI().getPath().substring(prefix.length());
+                    Optional<String> inLatestRun = resolveLatest(root, path);
+                    Optional<Path> text = textFile(root, path);
+                    if (inLatestRun.isPresent()) {
+                        redirect(prefix + inLatestRun.get(), exchange);
+                    } else if (text.isPresent()) {
                         sendText(text.get(), exchange);
                     } else {
                         anyFile.handle(exchange);
@@ -104,6 +108,29 @@ final class ResultsServer implements AutoCloseable {
     @Override
     public void close() {
         server.stop(0);
+    }
+
+    /// Returns the path within the latest run for one that begins with `/latest`; empty for others, and if that run is not in the folder.
+    private static Optional<String> resolveLatest(Path root, String path) throws IOException {
+        Path link = root.resolve(LATEST.substring(1));
+        if (!(path + "/").startsWith(LATEST + "/") || !Files.isDirectory(link)) {
+            return Optional.empty();
+        }
+        Path run = link.toRealPath();
+        return root.resolve("runs").equals(run.getParent())
+                ? Optional.of("/runs/" + run.getFileName() + path.substring(LATEST.length()))
+                : Optional.empty();
+    }
+
+    /// The links of a report are relative to its own folder, so the browser must ask for it there.
+    private static void redirect(String path, HttpExchange exchange) throws IOException {
+        try (exchange) {
+            exchange.getResponseHeaders()
+                    .set("Location", new URI(null, null, path, null).toASCIIString());
+            exchange.sendResponseHeaders(302, -1);
+        } catch (URISyntaxException e) {
+            throw new IOException(e);
+        }
     }
 
     /// Empty for other kinds of files, and if the path has a symbolic link.

@@ -85,6 +85,21 @@ final class ResultsServerTest {
     }
 
     @Test
+    void theLatestRunIsReadInItsOwnFolder() throws IOException {
+        Path latest = folder.resolve("results/latest");
+        assertThat(request("GET /latest/report.html", "localhost")).contains(" 404 ");
+
+        Files.createDirectory(folder.resolve("results/runs/a+b c"));
+        Files.createSymbolicLink(latest, Path.of("runs/a+b c"));
+        assertThat(request("GET /latest/report.html", "localhost"))
+                .contains(" 302 ", server.url().getPath() + "runs/a+b%20c/report.html");
+
+        Files.delete(latest);
+        Files.createSymbolicLink(latest, folder);
+        assertThat(request("GET /latest/secret.log", "localhost")).contains(" 404 ");
+    }
+
+    @Test
     void nothingOutsideTheFolderIsRead() throws IOException {
         for (String path :
                 new String[] {

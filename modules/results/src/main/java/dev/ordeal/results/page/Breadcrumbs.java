@@ -51,6 +51,21 @@ public record Breadcrumbs(
         new Breadcrumbs(before.night, before.campaign, search).writeInto(page);
     }
 
+    /// Removes the links of a page to a night or a search whose folder has been deleted.
+    public static void unlinkDeleted(Path page, Path results) throws IOException {
+        Breadcrumbs links = of(page);
+        boolean hasNight = exists(results.resolve("nights"), links.night);
+        new Breadcrumbs(
+                        hasNight ? links.night : null,
+                        hasNight ? links.campaign : null,
+                        exists(results.resolve("searches"), links.search) ? links.search : null)
+                .writeInto(page);
+    }
+
+    private static boolean exists(Path parent, @Nullable String name) {
+        return name != null && Files.isDirectory(parent.resolve(name));
+    }
+
     private void writeInto(Path page) throws IOException {
         if (equals(of(page)) || !Files.isRegularFile(page, LinkOption.NOFOLLOW_LINKS)) {
             return;

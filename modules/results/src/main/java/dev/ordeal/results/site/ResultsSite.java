@@ -7,6 +7,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signatures;
+import dev.ordeal.results.page.Breadcrumbs;
 import dev.ordeal.results.page.RawFiles;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordException;
@@ -100,6 +101,18 @@ public record ResultsSite(Path results) {
             } catch (IOException e) {
                 throw RunDirectory.unwritable(results, e);
             }
+        }
+    }
+
+    /// Refreshes the site, and also removes the links of runs and searches to folders that were deleted by hand. That reads a file of each
+    /// run, so it is not done after every run.
+    public void removeDeadLinks() throws IOException {
+        for (Run run : refresh(Set.of())) {
+            Breadcrumbs.unlinkDeleted(results.resolve(run.report()), results);
+        }
+        Path searches = results.resolve("searches");
+        for (Path search : Files.isDirectory(searches) ? Folders.list(searches) : List.<Path>of()) {
+            Breadcrumbs.unlinkDeleted(SearchPage.file(search), results);
         }
     }
 

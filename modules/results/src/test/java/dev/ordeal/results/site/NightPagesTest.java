@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.page.Breadcrumbs;
+import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RunDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,6 +69,23 @@ final class NightPagesTest {
                 .containsOnlyOnce("../../nights/2026-03-01/index.html")
                 .contains("../../searches/%241%20%22a%22/index.html")
                 .endsWith("</nav>the rest");
+    }
+
+    @Test
+    void linksToFoldersThatWereDeletedByHandAreRemoved() throws IOException {
+        Path report =
+                Files.writeString(
+                        SampleRuns.write(results, 0).report(), "<p class=\"brand\">Ordeal</p>\n");
+        night("2026-03-01");
+        Breadcrumbs.linkToSearch(report, "deleted");
+        ResultsSite site = new ResultsSite(results);
+
+        site.removeDeadLinks();
+        assertThat(report).content().contains("nights/2026-03-01").doesNotContain("searches/");
+
+        Folders.delete(Night.folder(results, "2026-03-01"));
+        site.removeDeadLinks();
+        assertThat(report).content().contains("All results").doesNotContain("nights/");
     }
 
     @Test
