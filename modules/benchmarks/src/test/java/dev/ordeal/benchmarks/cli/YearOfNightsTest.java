@@ -49,8 +49,9 @@ final class YearOfNightsTest {
             if (spell != null && spell.firstNight() == number) {
                 assertThat(open).as("%s", night).isEmpty();
                 assertThat(night.signatures().getFirst().details())
-                        .hasFieldOrPropertyWithValue("since.revision", "r" + number)
-                        .hasFieldOrPropertyWithValue("lastWithout.revision", "r" + (number - 1));
+                        .hasFieldOrPropertyWithValue("period.since.revision", "r" + number)
+                        .hasFieldOrPropertyWithValue(
+                                "period.lastWithout.revision", "r" + (number - 1));
             }
             // A planted bug may break another rule, and so get another id, on a later night.
             for (Seen seen : night.signatures()) {

@@ -71,19 +71,7 @@ record Absences(List<Night> earlier, Night tonight) {
     Sightings.@Nullable Sight lastTested(Sightings bug) {
         return earlier.reversed().stream()
                 .filter(night -> campaign(night, bug).map(Absences::decided).orElse(0L) > 0)
-                .map(night -> new Sightings.Sight(night.night(), night.revision()))
-                .findFirst()
-                .orElse(null);
-    }
-
-    /// The last night that declared the bug gone; null if it is not among the earlier nights.
-    Sightings.@Nullable Sight goneOn(String id) {
-        return earlier.reversed().stream()
-                .filter(night ->
-                        night.signatures().stream()
-                                .anyMatch(seen ->
-                                        seen.id().equals(id) && seen.state() == Night.State.GONE))
-                .map(night -> new Sightings.Sight(night.night(), night.revision()))
+                .map(Night::sight)
                 .findFirst()
                 .orElse(null);
     }

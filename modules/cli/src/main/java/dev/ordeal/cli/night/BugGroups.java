@@ -1,35 +1,35 @@
 package dev.ordeal.cli.night;
 
-import dev.ordeal.results.night.Night;
-import dev.ordeal.results.night.Night.Seen;
+import dev.ordeal.results.night.Bug;
 import dev.ordeal.results.night.Night.State;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.night.Trail.Symptom;
-import dev.ordeal.results.record.Secrets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Groups the violations of a night whose runs have a symptom in common, because one bug often breaks several rules. A group has only
-/// violations of one state that all fail the job or all do not, so that a known one hides no other.
-record BugGroups(List<News> news, Suite suite) {
+/// Decides which ids of a night are one bug, because one bug often breaks several rules.
+///
+/// Ids are related in the night that first sees them, if their runs have a symptom in common, and stay so. A later id never joins an
+/// earlier bug, so that a known bug hides no new one.
+///
+/// @param news by the id. It has either all ids of an earlier bug, or none
+/// @param earlier the bugs of earlier nights
+record BugGroups(Map<String, News> news, List<Bug> earlier) {
     private static final Comparator<News> WORST_FIRST =
             Comparator.comparing(News::state)
                     .thenComparing(one -> one.bug.signature().severity())
                     .thenComparing(News::runs, Comparator.reverseOrder());
 
-    private static final Comparator<Symptom> BEST_TITLE_FIRST =
-            Comparator.comparing((Symptom symptom) -> symptom.signature().severity())
-                    .thenComparing(symptom -> symptom.smallest() == null);
-
+    /// What a night has learned about one id.
+    ///
+    /// @param state the state that its bug would have with this id alone
     /// @param runs the number of tonight's runs that showed it
-    /// @param goneOn null unless it is back
-    record News(Sightings bug, State state, long runs, Sightings.@Nullable Sight goneOn) {
+    record News(Sightings bug, State state, long runs, boolean failsJob) {
         String id() {
             return bug.signature().id();
         }
@@ -39,8 +39,11 @@ record BugGroups(List<News> news, Suite suite) {
         }
     }
 
-    /// @param worst what the group is named after: the symptom of its first member, or a worse one from its runs
-    private record Group(List<News> members, Symptom worst) {}
+    /// The ids of one bug.
+    ///
+    /// @param symptoms all that went wrong in their runs, except for what other bugs explain
+    /// @param earlier the bug as the last night has judged it; null if there was none
+    record Group(List<News> members, List<Symptom> symptoms, @Nullable Bug earlier) {}
 
     /// A signature without its class of fault.
     static Signature symptomOf(Signature signature) {
@@ -52,11 +55,19 @@ record BugGroups(List<News> news, Suite suite) {
                 List.of());
     }
 
-    /// New groups come first, and among them those that lost data.
-    List<Seen> seen() {
-        List<News> ungrouped = new ArrayList<>(news);
+    /// Returns the groups of the earlier bugs, and then the new ones.
+    List<Group> group() {
+        List<News> ungrouped = new ArrayList<>(news.values());
         ungrouped.sort(WORST_FIRST);
         List<Group> groups = new ArrayList<>();
+        for (Bug bug : earlier) {
+            List<News> members =
+                    bug.ids().stream().flatMap(id -> Stream.ofNullable(news.get(id))).toList();
+            if (!members.isEmpty()) {
+                ungrouped.removeAll(members);
+                groups.add(new Group(members, listSymptoms(members), bug));
+            }
+        }
         while (!ungrouped.isEmpty()) {
             List<News> members = new ArrayList<>(List.of(ungrouped.removeFirst()));
             for (int i = 0; i < members.size(); i++) {
@@ -67,106 +78,41 @@ record BugGroups(List<News> news, Suite suite) {
                 members.addAll(related);
             }
             members.sort(WORST_FIRST);
-            groups.add(ledByWorst(members));
+            groups.add(new Group(members, listSymptoms(members), null));
         }
-        groups.sort(
-                Comparator.<Group, State>comparing(group -> group.members.getFirst().state)
-                        .thenComparing(group -> group.worst.signature().severity()));
-        return groups.stream()
-                .flatMap(group -> group.members.stream().map(member -> seen(member, group)))
-                .toList();
+        return groups;
     }
 
     /// Two ids for the same symptom differ in the faults that they need, so that symptom alone does not relate them.
     private boolean areRelated(News one, News other) {
-        return areAlike(one, other)
-                && symptomsOf(one)
-                        .map(Symptom::signature)
-                        .filter(symptom -> !one.hasSymptom(symptom) || !other.hasSymptom(symptom))
-                        .anyMatch(symptom ->
-                                symptomsOf(other)
-                                        .map(Symptom::signature)
-                                        .anyMatch(symptom::equals));
+        if (!areAlike(one, other)) {
+            return false;
+        }
+        List<News> alike = news.values().stream().filter(third -> areAlike(one, third)).toList();
+        List<Signature> ofOther = symptomsOf(other, alike).map(Symptom::signature).toList();
+        return symptomsOf(one, alike)
+                .map(Symptom::signature)
+                .filter(symptom -> !one.hasSymptom(symptom) || !other.hasSymptom(symptom))
+                .anyMatch(ofOther::contains);
     }
 
-    private boolean areAlike(News one, News other) {
-        return one.state == other.state && failsJob(one) == failsJob(other);
+    private static boolean areAlike(News one, News other) {
+        return one.state == other.state && one.failsJob == other.failsJob;
     }
 
-    private boolean failsJob(News one) {
-        return suite.failsOn(one.id(), one.state);
+    private List<Symptom> listSymptoms(List<News> members) {
+        return members.stream().flatMap(member -> symptomsOf(member, members)).toList();
     }
 
-    /// Leaves out the symptoms of bugs that cannot be in its group. A frequent known bug would otherwise join all new ones.
-    private Stream<Symptom> symptomsOf(News one) {
+    /// Returns the symptoms in the runs of an id, without those of tonight's ids outside its group. A frequent known bug would otherwise
+    /// join all new ones, and give them its title.
+    private Stream<Symptom> symptomsOf(News one, List<News> group) {
         return one.bug.trail().symptoms().stream()
                 .filter(symptom ->
-                        news.stream()
+                        news.values().stream()
                                 .noneMatch(other ->
                                         other.runs > 0
                                                 && other.hasSymptom(symptom.signature())
-                                                && !areAlike(one, other)));
-    }
-
-    /// A run gets its id from the first rule that a node broke, but what its clients lost afterwards is the news.
-    private Group ledByWorst(List<News> members) {
-        News leader = members.getFirst();
-        Symptom worst = ownSymptom(leader.bug);
-        for (News member : members) {
-            for (Symptom symptom : symptomsOf(member).toList()) {
-                if (BEST_TITLE_FIRST.compare(symptom, worst) < 0) {
-                    leader = member;
-                    worst = symptom;
-                }
-            }
-        }
-        return new Group(
-                Stream.concat(Stream.of(leader), members.stream()).distinct().toList(), worst);
-    }
-
-    private static Symptom ownSymptom(Sightings bug) {
-        return new Symptom(
-                symptomOf(bug.signature()),
-                bug.sentence(),
-                bug.smallest().command(),
-                bug.smallest().report(),
-                bug.smallest());
-    }
-
-    private Seen seen(News member, Group group) {
-        Sightings bug = member.bug;
-        News leader = group.members.getFirst();
-        Symptom shown = member.equals(leader) ? group.worst : ownSymptom(bug);
-        boolean isOwn = member.hasSymptom(shown.signature());
-        String title = isOwn ? bug.title() : shown.signature().titleWithoutFaults();
-        Sightings.Smallest smallest =
-                Objects.requireNonNullElse(
-                        shown.smallest(),
-                        new Sightings.Smallest(
-                                null, "", List.of(), shown.command(), shown.report()));
-        String issue =
-                Optional.ofNullable(suite.known().get(member.id()))
-                        .map(Suite.Known::issue)
-                        .orElse("");
-
-        var details =
-                new Night.Details(
-                        bug.campaign(),
-                        shown.sentence(),
-                        bug.since(),
-                        bug.trail().lastWithout(),
-                        shown.command(),
-                        shown.report() == null ? bug.smallest().report() : shown.report(),
-                        failsJob(member),
-                        member.goneOn,
-                        isOwn ? null : smallest);
-        return new Seen(
-                member.id(),
-                Secrets.KNOWN.masked(title),
-                member.state,
-                member.runs,
-                issue,
-                leader.id(),
-                details);
+                                                && !group.contains(other)));
     }
 }

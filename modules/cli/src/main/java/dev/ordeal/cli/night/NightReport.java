@@ -2,6 +2,8 @@ package dev.ordeal.cli.night;
 
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.cli.terminal.JobSummary;
+import dev.ordeal.results.night.Bug;
+import dev.ordeal.results.night.KnownEntries;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.Sightings;
@@ -16,8 +18,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Reports a night: on the terminal, in Markdown, as JUnit XML, and to GitHub Actions.
@@ -46,13 +48,18 @@ record NightReport(Night night, Signatures signatures, Path folder) {
     void print(PrintWriter out) throws IOException {
         JobSummary.append(NightSummary.forJob(night, signatures, JobSummary.artifactUrl()));
         if ("true".equals(System.getenv("GITHUB_ACTIONS"))) {
-            night.groups().stream()
-                    .filter(group -> group.getFirst().failsJob())
+            night.bugs().stream()
+                    .filter(Bug::failsJob)
                     .limit(MAX_ANNOTATIONS)
-                    .forEach(group -> out.println(Secrets.KNOWN.masked(annotation(group))));
+                    .forEach(bug -> out.println(Secrets.KNOWN.masked(annotation(bug))));
         }
         out.println();
-        night.groups().forEach(group -> print(group, out));
+        night.bugs().forEach(bug -> print(bug, out));
+        KnownEntries.suggest(night)
+                .ifPresent(entries -> {
+                    out.println(entries.instruction());
+                    entries.lines().forEach(line -> out.println(Secrets.KNOWN.masked(line)));
+                });
         for (Night.Campaign campaign : night.campaigns()) {
             campaign.tested().undecided().stream()
                     .limit(1)
@@ -68,14 +75,13 @@ record NightReport(Night night, Signatures signatures, Path folder) {
         out.println(night.sentence());
     }
 
-    private void print(List<Seen> group, PrintWriter out) {
-        NightShard.print(group, out);
-        Seen first = group.getFirst();
-        if (!first.failsJob()) {
+    private void print(Bug bug, PrintWriter out) {
+        BugLines.format(bug).forEach(out::println);
+        if (!bug.failsJob()) {
             return;
         }
-        Night.Details details = Objects.requireNonNull(first.details());
-        Sightings.Smallest run = first.smallestIn(signatures);
+        Night.Details details = Objects.requireNonNull(bug.example().details());
+        Sightings.Smallest run = bug.example().smallestIn(signatures);
         Stream.concat(
                         run.story().isEmpty()
                                 ? Stream.of(details.sentence())
@@ -84,18 +90,24 @@ record NightReport(Night night, Signatures signatures, Path folder) {
                 .forEach(line -> out.println("  " + Secrets.KNOWN.masked(line)));
     }
 
-    private static String annotation(List<Seen> group) {
-        Seen first = group.getFirst();
-        Night.Details details = Objects.requireNonNull(first.details());
-        String ids = String.join(", ", group.stream().map(Seen::id).toList());
+    private static String annotation(Bug bug) {
+        Night.Details details = Objects.requireNonNull(bug.example().details());
         String title =
                 escaped(
                         "%s violation %s: %s"
-                                .formatted(adjective(first.state()), ids, first.title()));
+                                .formatted(
+                                        adjective(bug.state()),
+                                        String.join(", ", bug.ids()),
+                                        bug.title()));
         return "::error title=%s::%s"
                 .formatted(
                         title.replace(":", "%3A").replace(",", "%2C"),
-                        escaped(details.sentence() + "\n" + details.command()));
+                        escaped(
+                                String.join(
+                                        "\n",
+                                        details.sentence(),
+                                        bug.explainFailure(),
+                                        details.command())));
     }
 
     private static String escaped(String text) {
@@ -117,47 +129,53 @@ record NightReport(Night night, Signatures signatures, Path folder) {
                             cases.add(
                                     new JUnitReport.Case(
                                             work, "skipped", "the budget was too short", "")));
-            for (Seen seen : night.signatures()) {
-                Sightings all = signatures.find(seen.id()).orElseThrow();
-                if (all.campaign().equals(campaign.name())) {
-                    cases.add(testCase(seen));
-                }
-            }
+            night.bugs().stream()
+                    .filter(bug -> campaignOf(bug).equals(campaign.name()))
+                    .forEach(bug -> cases.add(testCase(bug)));
             String name = night.suite() + "." + campaign.name();
             suites.add(JUnitReport.suite(name, campaign.seconds(), cases));
         }
-        if (!night.hasEnded()) {
-            suites.add(
-                    JUnitReport.suite(
-                            night.suite(),
-                            0,
-                            List.of(
-                                    new JUnitReport.Case(
-                                            "the night is finished",
-                                            "error",
-                                            night.sentence(),
-                                            ""))));
+        List<JUnitReport.Case> ofNoCampaign = listCasesOfNoCampaign();
+        if (!ofNoCampaign.isEmpty()) {
+            suites.add(JUnitReport.suite(night.suite(), 0, ofNoCampaign));
         }
         return JUnitReport.suites(suites);
     }
 
-    private JUnitReport.Case testCase(Seen seen) {
-        Sightings.Smallest run = seen.smallestIn(signatures);
-        String state = adjective(seen.state());
-        String kind =
-                switch (seen.state()) {
-                    case NEW, BACK -> "failure";
-                    case KNOWN -> seen.failsJob() ? "failure" : "skipped";
-                    case GONE -> "";
-                };
+    /// Returns the cases of the bugs whose campaign has not run, and of an unfinished night.
+    private List<JUnitReport.Case> listCasesOfNoCampaign() {
+        List<String> campaigns = night.campaigns().stream().map(Night.Campaign::name).toList();
+        List<JUnitReport.Case> cases = new ArrayList<>();
+        night.bugs().stream()
+                .filter(bug -> !campaigns.contains(campaignOf(bug)))
+                .forEach(bug -> cases.add(testCase(bug)));
+        if (!night.hasEnded()) {
+            cases.add(new JUnitReport.Case("the night is finished", "error", night.sentence(), ""));
+        }
+        return cases;
+    }
+
+    private static String campaignOf(Bug bug) {
+        return Objects.requireNonNull(bug.lead().details()).campaign();
+    }
+
+    private JUnitReport.Case testCase(Bug bug) {
+        Seen example = bug.example();
+        Sightings.Smallest run = example.smallestIn(signatures);
+        String ifPassing = bug.state() == Night.State.GONE ? "" : "skipped";
         return new JUnitReport.Case(
-                seen.title() + " (" + seen.id() + ")",
-                kind,
-                state + " violation: " + Objects.requireNonNull(seen.details()).sentence(),
-                String.join("\n", run.story()) + "\n" + run.command());
+                "%s (%s)".formatted(bug.title(), String.join(", ", bug.ids())),
+                bug.failsJob() ? "failure" : ifPassing,
+                "%s violation: %s"
+                        .formatted(
+                                adjective(bug.state()),
+                                Objects.requireNonNull(example.details()).sentence()),
+                Stream.of(BugLines.format(bug), run.story(), List.of(run.command()))
+                        .flatMap(List::stream)
+                        .collect(Collectors.joining("\n")));
     }
 
     private static String adjective(Night.State state) {
-        return state == Night.State.BACK ? "returned" : state.name().toLowerCase(Locale.ROOT);
+        return state == Night.State.BACK ? "returned" : state.word();
     }
 }

@@ -2,11 +2,10 @@ package dev.ordeal.cli.night;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.history.Printable;
-import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.cli.run.SearchMerge;
 import dev.ordeal.results.migration.NightMigration;
+import dev.ordeal.results.night.Bug;
 import dev.ordeal.results.night.Night;
-import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.search.guided.SearchShard;
@@ -23,7 +22,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -105,39 +103,7 @@ record NightShard(Night night, SortedMap<String, JsonNode> searches) {
                 .flatMap(shard -> shard.night.signatures().stream())
                 .sorted(Comparator.comparing(Night.Seen::state))
                 .forEach(seen ->
-                        byId.merge(
-                                seen.id(),
-                                seen,
-                                (first, later) ->
-                                        new Night.Seen(
-                                                first.id(),
-                                                first.title(),
-                                                first.state(),
-                                                first.runs() + later.runs(),
-                                                first.issue(),
-                                                first.group(),
-                                                first.details())));
-        Night.groupsOf(byId.values()).forEach(group -> print(group, out));
-    }
-
-    /// Prints a group of violations in the list at the end of a night.
-    static void print(List<Night.Seen> group, PrintWriter out) {
-        out.println(Printable.line(line(group.getFirst())));
-        group.stream()
-                .skip(1)
-                .forEach(seen -> out.println("  related: " + Printable.line(line(seen))));
-    }
-
-    private static String line(Night.Seen seen) {
-        Sightings.Sight goneOn = seen.details() == null ? null : seen.details().goneOn();
-        return String.format(
-                Locale.ROOT,
-                "%-5s %s  %s (%s tonight%s)%s",
-                seen.state(),
-                seen.id(),
-                seen.title(),
-                Plural.of(seen.runs(), "run"),
-                goneOn == null ? "" : "; it was gone on " + goneOn.night(),
-                seen.issue().isEmpty() ? "" : ", " + seen.issue());
+                        byId.merge(seen.id(), seen, (first, later) -> first.addRuns(later.runs())));
+        Bug.group(byId.values()).forEach(bug -> BugLines.format(bug).forEach(out::println));
     }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.cli.night;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.cli.night.Campaign.Kind;
 import dev.ordeal.cli.results.OpportunityTotals;
+import dev.ordeal.results.night.Bug;
 import dev.ordeal.results.night.Night.Campaign;
 import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.Night.State;
@@ -52,12 +53,6 @@ record NightVerdict(Progress progress, List<Seen> seen, Suite suite, boolean has
         suite.campaigns().stream()
                 .filter(campaign -> !progress.ended().contains(campaign.name()))
                 .forEach(campaign -> warnings.add(campaign.name() + ": not finished"));
-        seen.stream()
-                .filter(bug -> bug.state() == State.KNOWN && bug.failsJob())
-                .forEach(bug ->
-                        warnings.add(
-                                bug.id()
-                                        + " fails the job until it is fixed, or listed under known"));
         return warnings;
     }
 
@@ -122,14 +117,14 @@ record NightVerdict(Progress progress, List<Seen> seen, Suite suite, boolean has
     String sentence() {
         List<String> violations = new ArrayList<>();
         for (State state : State.values()) {
-            List<Seen> ids = seen.stream().filter(bug -> bug.state() == state).toList();
-            long groups = ids.stream().map(Seen::group).distinct().count();
-            if (groups > 0) {
+            List<Bug> bugs = Bug.group(seen).stream().filter(bug -> bug.state() == state).toList();
+            int ids = bugs.stream().mapToInt(bug -> bug.members().size()).sum();
+            if (!bugs.isEmpty()) {
                 violations.add(
-                        groups
+                        bugs.size()
                                 + " "
-                                + state.name().toLowerCase(Locale.ROOT)
-                                + (groups < ids.size() ? " (" + ids.size() + " related ids)" : ""));
+                                + state.word()
+                                + (bugs.size() < ids ? " (" + ids + " related ids)" : ""));
             }
         }
         long runs = progress.night().campaigns().stream().mapToLong(Campaign::runs).sum();
@@ -137,7 +132,17 @@ record NightVerdict(Progress progress, List<Seen> seen, Suite suite, boolean has
         return (violations.isEmpty() ? "no violation" : all)
                 + " in "
                 + Plural.of(runs, "run")
+                + describeUnlisted()
                 + shortfall();
+    }
+
+    /// The count of the known bugs does not tell whether they fail the job.
+    private String describeUnlisted() {
+        long unlisted =
+                Bug.group(seen).stream()
+                        .filter(bug -> bug.state() == State.KNOWN && bug.failsJob())
+                        .count();
+        return unlisted == 0 ? "" : "; %s not listed under known".formatted(unlisted);
     }
 
     private String shortfall() {

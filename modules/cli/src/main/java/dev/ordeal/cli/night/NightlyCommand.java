@@ -207,7 +207,7 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
                             "revision",
                             night.revision(),
                             "date",
-                            Nights.date(night.night()).toString()),
+                            Night.dateOf(night.night()).toString()),
                     NightShard.of(night, Night.folder(results.folder(), night.night())),
                     results.folder(),
                     "nightly-" + night.suite().replaceAll("[^\\w.-]", "_"),

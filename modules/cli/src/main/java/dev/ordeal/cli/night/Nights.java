@@ -87,10 +87,6 @@ record Nights(Path results) {
         return number == 1 ? date.toString() : date + "-" + number;
     }
 
-    static LocalDate date(String night) {
-        return LocalDate.parse(night.substring(0, "2026-03-01".length()));
-    }
-
     private static String now() {
         OffsetDateTime now = OffsetDateTime.now(ZoneId.systemDefault());
         return now.truncatedTo(ChronoUnit.SECONDS).toString();
@@ -98,7 +94,7 @@ record Nights(Path results) {
 
     /// The shards of a night divide the seeds of its date.
     static long firstSeed(String night, Shard shard) {
-        LocalDate date = date(night);
+        LocalDate date = Night.dateOf(night);
         String number = night.substring(date.toString().length()).replace("-", "");
         long earlier = number.isEmpty() ? 0 : Long.parseLong(number) - 1;
         long day = Long.parseLong(date.toString().replace("-", ""));
@@ -183,8 +179,7 @@ record Nights(Path results) {
         return new NightReport(judged, memory.signatures(), Night.folder(results, night.night()));
     }
 
-    /// The last nights of the suite. They reach back to before the last sighting of each bug that may be gone
-    /// tonight, or is back.
+    /// The last nights of the suite. They reach back to before the last sighting of each bug that may be gone tonight.
     private List<Night> earlier(Progress progress) {
         Night tonight = progress.night();
         int missed =
@@ -196,15 +191,11 @@ record Nights(Path results) {
                         .mapToInt(bug -> bug.count().missed())
                         .max()
                         .orElse(0);
-        boolean isAnyBack =
-                progress.bugs().stream()
-                        .flatMap(bug -> progress.before().find(bug.signature().id()).stream())
-                        .anyMatch(bug -> bug.count().gone());
         return Night.newestFirst(results)
                 .filter(night ->
                         night.suite().equals(tonight.suite())
                                 && !night.night().equals(tonight.night()))
-                .limit(isAnyBack ? Long.MAX_VALUE : RECENT + missed)
+                .limit(RECENT + missed)
                 .toList()
                 .reversed();
     }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.ordeal.cli.terminal.Durations;
 import dev.ordeal.descriptions.yaml.Section;
+import dev.ordeal.results.night.Listing;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Trail;
 import dev.ordeal.results.site.Retention;
@@ -48,10 +49,21 @@ record Suite(
 
     boolean failsOn(String id, Night.State state) {
         return switch (state) {
-            case NEW, BACK -> true;
+            case NEW, BACK, EXPIRED -> true;
             case KNOWN -> failsOnUnlisted && !known.containsKey(id);
             case GONE -> false;
         };
+    }
+
+    /// Returns what `known` says about an id in a night.
+    Listing findListing(String id, String night) {
+        Known entry = known.get(id);
+        return entry == null
+                ? Listing.NONE
+                : new Listing(
+                        entry.issue,
+                        entry.until.toString(),
+                        Night.dateOf(night).isAfter(entry.until));
     }
 
     /// Only campaigns that draw seeds can be divided, so the first shard does all others.

@@ -139,7 +139,9 @@ final class MemoryTest {
         repetitions.put(before.all().getFirst().signature().id(), true);
         assertThat(after(before).notes()).isEmpty();
         goneAfter = 2;
-        assertThat(after(before).seen()).isEmpty();
+        assertThat(after(before).seen())
+                .extracting(Seen::state, Seen::failsJob)
+                .containsExactly(tuple(State.KNOWN, false));
         assertThat(after(before).notes())
                 .singleElement()
                 .asString()
@@ -163,7 +165,9 @@ final class MemoryTest {
     void aBugIsGoneOnlyAfterItsRepetitionHasPassed() throws IOException {
         Sightings bug = seen("seeds", 1, "rare");
         Signatures before = new Signatures("2026-02-28", List.of(bug));
-        assertThat(after(before).seen()).isEmpty();
+        assertThat(after(before).seen())
+                .extracting(Seen::state, Seen::failsJob)
+                .containsExactly(tuple(State.KNOWN, false));
 
         failOn = "unlisted";
         assertThat(after(before).seen())
@@ -187,7 +191,9 @@ final class MemoryTest {
         assertThat(after(before).seen()).singleElement().matches(Seen::failsJob);
 
         repetitions.put(signature.id(), false);
-        assertThat(after(before).seen()).isEmpty();
+        assertThat(after(before).seen())
+                .extracting(Seen::state, Seen::failsJob)
+                .containsExactly(tuple(State.KNOWN, false));
         assertThat(after(before).notes()).singleElement().asString().contains("stays open");
     }
 

@@ -147,7 +147,7 @@ final class PagesAgainstRecordsIT {
         runNight(3, "");
         tab.open(project.resolve("results/index.html"), 1400);
         assertThat(tab.texts("#signatures .bug").getFirst()).isEqualTo("None.");
-        assertThat(tab.texts("#signatures details dd").getFirst()).contains("night 2027-01-03");
+        assertThat(tab.texts("#gone dd").getFirst()).contains("night 2027-01-03");
 
         for (int day : List.of(4, 5)) {
             JsonNode night = runNight(day, ", bug: swapped-replies");

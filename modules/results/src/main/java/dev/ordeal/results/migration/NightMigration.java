@@ -1,19 +1,34 @@
 package dev.ordeal.results.migration;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Upgrades the files of nights: `nightly.json`, `progress.json` and `signatures.json`. Each format has only added keys, which get
 /// their values here. The ids of bugs stay as they are, because users have listed them.
 public final class NightMigration {
+    private static final ObjectMapper JSON = new ObjectMapper();
+
     private NightMigration() {}
 
     /// Gives the tree of one of these files today's form, in place. Their keys tell the files apart.
     public static void upgrade(JsonNode tree) {
         tree.path("campaigns").forEach(NightMigration::upgradeCampaign);
-        tree.path("signatures").forEach(NightMigration::upgradeSeen);
+        tree.path("signatures").forEach(seen -> upgradeSeen(seen, tree));
         tree.path("all").forEach(NightMigration::upgradeSightings);
+        if (tree instanceof ObjectNode memory && memory.has("all")) {
+            addLists(memory, "latest");
+        }
         if (tree instanceof ObjectNode night && night.has("warnings")) {
             // Before format 7, these were among the warnings, where they stay.
             addLists(night, "bounds", "notes");
@@ -24,6 +39,39 @@ public final class NightMigration {
             progress.path("found").forEach(NightMigration::upgradeSightings);
             addLists(progress, "pending");
             addObject(progress, "repetitions");
+        }
+    }
+
+    /// Upgrades `signatures.json`. Before format 8, only the nights said which ids are one bug, so each id gets its entry in the last night
+    /// that has one.
+    ///
+    /// @param nights lists the files `nightly.json`, the newest first
+    public static void upgradeMemory(JsonNode tree, Supplier<List<Path>> nights) {
+        if (tree instanceof ObjectNode memory && !memory.has("latest")) {
+            Set<String> ids = new HashSet<>();
+            List<JsonNode> latest = new ArrayList<>();
+            for (Path file : nights.get()) {
+                for (JsonNode seen : readNight(file).path("signatures")) {
+                    if (ids.add(seen.path("id").asText())) {
+                        latest.add(seen);
+                    }
+                }
+            }
+            // The first id of a bug may have been gone earlier than the others.
+            latest.sort(Comparator.comparing(seen -> !seen.path("id").equals(seen.path("group"))));
+            memory.putArray("latest").addAll(latest);
+        }
+        upgrade(tree);
+    }
+
+    /// Returns no tree for a night that is missing or damaged. The pages report that night, and the memory does not depend on it.
+    private static JsonNode readNight(Path file) {
+        try {
+            JsonNode night = JSON.readTree(file.toFile());
+            upgrade(night);
+            return night;
+        } catch (IOException unreadable) {
+            return MissingNode.getInstance();
         }
     }
 
@@ -40,10 +88,22 @@ public final class NightMigration {
         addLists(tested, "skipped");
     }
 
-    /// Before format 4, each violation was a group of its own.
-    private static void upgradeSeen(JsonNode tree) {
-        if (tree instanceof ObjectNode seen && !seen.hasNonNull("group")) {
+    /// Before format 4, each violation was a group of its own. Before format 8, a bug whose listing had expired was new or back, and one
+    /// that was gone did not say since when.
+    private static void upgradeSeen(JsonNode tree, JsonNode night) {
+        if (!(tree instanceof ObjectNode seen) || seen.has("until")) {
+            return;
+        }
+        if (!seen.hasNonNull("group")) {
             seen.set("group", seen.path("id"));
+        }
+        String state = seen.path("state").asText();
+        boolean isListed = !seen.path("issue").asText().isEmpty();
+        seen.put("until", "").put("expired", isListed && Set.of("NEW", "BACK").contains(state));
+        if (state.equals("GONE") && seen.path("details") instanceof ObjectNode details) {
+            details.putObject("goneOn")
+                    .put("night", night.path("night").asText())
+                    .put("revision", night.path("revision").asText());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.results.night;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.ordeal.checker.Bound;
 import dev.ordeal.results.migration.NightMigration;
 import dev.ordeal.results.record.Folders;
@@ -8,15 +9,15 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
+import java.time.LocalDate;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /// @param revision the revision of the tested system; empty if unknown
 /// @param startedAt ISO 8601, with the offset from UTC
 /// @param endedAt empty while the night is running, or if it was stopped
-/// @param signatures that were seen in this night, and those that are gone since this night; new ones first
-/// @param warnings why the night does not pass. In a night of a release before 0.7.0, also its bounds and notes
+/// @param signatures the ids of [its bugs][#bugs]
+/// @param warnings why the night does not pass, apart from its bugs. In a night of a release before 0.7.0, also its bounds and notes
 /// @param bounds what it has left out or made up for
 /// @param notes advice that does not bear on its exit code
 public record Night(
@@ -185,21 +186,56 @@ public record Night(
     /// A run without a verdict, and the command that repeats it.
     public record Undecided(String reason, String command) {}
 
-    /// A signature in this night.
+    /// One id of a [Bug] in this night.
     ///
     /// @param id of the [Signature]
-    /// @param runs the number of runs of this night that showed it; 0 if it is gone, or not yet known to be fixed
-    /// @param issue where the suite says that it is known; empty if it does not
-    /// @param group the id of the first of the violations that occurred in the same runs; its own if it was alone
+    /// @param state that of its bug
+    /// @param runs the number of runs of this night that showed it
+    /// @param group the first id of its bug
     /// @param details null if they were not recorded
     public record Seen(
             String id,
             String title,
             State state,
             long runs,
-            String issue,
+            @JsonUnwrapped Listing listing,
             String group,
             @Nullable Details details) {
+        /// Describes an id by itself, from the memory alone.
+        static Seen recall(Sightings bug) {
+            String id = bug.signature().id();
+            return new Seen(
+                    id,
+                    bug.title(),
+                    bug.count().gone() ? State.GONE : State.KNOWN,
+                    0,
+                    Listing.NONE,
+                    id,
+                    new Details(
+                            bug.campaign(),
+                            null,
+                            bug.sentence(),
+                            new Period(bug.count().first(), null, null),
+                            bug.smallest().command(),
+                            bug.smallest().report(),
+                            false,
+                            null));
+        }
+
+        /// Takes the details from the memory if the night has not recorded them.
+        public Seen completeFrom(Signatures memory) {
+            return details != null
+                    ? this
+                    : memory.find(id)
+                            .map(bug -> recall(bug).details)
+                            .map(known -> new Seen(id, title, state, runs, listing, group, known))
+                            .orElse(this);
+        }
+
+        public Seen addRuns(long more) {
+            return new Seen(id, title, state, runs + more, listing, group, details);
+        }
+
         public boolean failsJob() {
             return details != null && details.failsJob;
         }
@@ -217,48 +253,67 @@ public record Night(
         }
     }
 
-    /// What was known about a violation at the end of this night.
+    /// What was known about an id at the end of this night.
     ///
-    /// @param since the night that first saw it, or that saw it return
-    /// @param lastWithout the last night before that one which ran its campaign; null if there was none
+    /// @param symptom the one in its title, without a class of fault; null if it was not recorded
+    /// @param period that of its bug
     /// @param report the path in the results directory; null if it has no record
-    /// @param goneOn the night that had declared it gone; null unless it is back
-    /// @param smallest the run that shows the symptom in its title; null if that is the bug's own symptom
+    /// @param smallest the run that shows the symptom in its title; null if that is the id's own symptom
     public record Details(
             String campaign,
+            @Nullable Signature symptom,
             String sentence,
-            Sightings.Sight since,
-            Sightings.@Nullable Sight lastWithout,
+            @JsonUnwrapped Period period,
             String command,
             @Nullable String report,
             boolean failsJob,
-            Sightings.@Nullable Sight goneOn,
             Sightings.@Nullable Smallest smallest) {}
 
+    /// The latest time during which a bug was open.
+    ///
+    /// @param since the night that first saw it, or that saw it return
+    /// @param lastWithout the last night before that one which ran its campaign; null if there was none
+    /// @param goneOn the last night that declared it gone; null if none did
+    public record Period(
+            Sightings.Sight since,
+            Sightings.@Nullable Sight lastWithout,
+            Sightings.@Nullable Sight goneOn) {}
+
+    /// The states of a bug, the most urgent first.
     public enum State {
-        /// Seen for the first time, or still seen after the date in the suite.
+        /// Seen for the first time.
         NEW,
         /// Seen again after it was gone.
         BACK,
-        /// Seen in an earlier night, or listed in the suite.
+        /// Seen after the date until which the suite lists it.
+        EXPIRED,
+        /// Open since an earlier night, or listed in the suite.
         KNOWN,
-        /// Not seen for as many nights as the suite demands.
-        GONE
+        /// None of its ids was seen for as many nights as the suite demands.
+        GONE;
+
+        public String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
     }
 
-    /// The violations that occurred in the same runs. New groups come first, and each begins with its worst violation.
-    public List<List<Seen>> groups() {
-        return groupsOf(signatures);
+    /// The bugs that this night has seen, those of its suite that are still open, and those that are gone since this night. The most urgent
+    /// come first.
+    public List<Bug> bugs() {
+        return Bug.group(signatures);
     }
 
-    /// Keeps the order of the violations.
-    public static List<List<Seen>> groupsOf(Collection<Seen> violations) {
-        return List.copyOf(
-                violations.stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        Seen::group, LinkedHashMap::new, Collectors.toList()))
-                        .values());
+    public List<Bug> bugsThatAre(State state) {
+        return bugs().stream().filter(bug -> bug.state() == state).toList();
+    }
+
+    public Sightings.Sight sight() {
+        return new Sightings.Sight(night, revision);
+    }
+
+    /// Returns the date in the name of a night.
+    public static LocalDate dateOf(String night) {
+        return LocalDate.parse(night.substring(0, "2026-03-01".length()));
     }
 
     public static Path folder(Path results, String night) {
@@ -267,8 +322,7 @@ public record Night(
 
     /// Empty if there is no such night.
     public static Optional<Night> read(Path results, String night) {
-        return StoredJson.find(
-                folder(results, night).resolve(FILE), Night.class, NightMigration::upgrade);
+        return StoredJson.find(file(results, night), Night.class, NightMigration::upgrade);
     }
 
     /// All nights, from the first to the last.
@@ -283,21 +337,28 @@ public record Night(
 
     /// All nights. Each is read only when the stream reaches it.
     public static Stream<Night> newestFirst(Path results) {
+        return listNames(results).stream().flatMap(name -> read(results, name).stream());
+    }
+
+    /// Lists the names of all nights, the newest first.
+    static List<String> listNames(Path results) {
         Path nights = results.resolve("nights");
         try {
             List<Path> folders = Files.isDirectory(nights) ? Folders.list(nights) : List.of();
-            List<String> names =
-                    folders.stream()
-                            .map(folder -> folder.getFileName().toString())
-                            .sorted(ORDER.reversed())
-                            .toList();
-            return names.stream().flatMap(name -> read(results, name).stream());
+            return folders.stream()
+                    .map(folder -> folder.getFileName().toString())
+                    .sorted(ORDER.reversed())
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
+    static Path file(Path results, String night) {
+        return folder(results, night).resolve(FILE);
+    }
+
     public void write(Path results) {
-        StoredJson.write(folder(results, night).resolve(FILE), this);
+        StoredJson.write(file(results, night), this);
     }
 }

@@ -20,7 +20,7 @@ public final class StoredJson {
 
     private static final String FIELD = "formatVersion";
 
-    static final int VERSION = 7;
+    static final int VERSION = 8;
 
     private StoredJson() {}
 

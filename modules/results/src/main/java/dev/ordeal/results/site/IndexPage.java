@@ -1,6 +1,8 @@
 package dev.ordeal.results.site;
 
+import dev.ordeal.results.night.Bug;
 import dev.ordeal.results.night.Night;
+import dev.ordeal.results.night.NightOutcome;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.Folders;
@@ -36,6 +38,13 @@ record IndexPage(Path results) {
         List<ListedSearch> searches = searches();
         List<String> nights = new NightPages(results).refresh(runs, searches, memory, notes);
         int earlier = Math.max(0, nights.size() - NIGHTS);
+        List<Night> latest =
+                nights.stream()
+                        .skip(earlier)
+                        .flatMap(name -> Night.read(results, name).stream())
+                        .toList();
+        Night last = latest.isEmpty() ? null : latest.getLast();
+        List<Bug> others = memory.listBugsExcept(last == null ? List.of() : last.signatures());
         Map<String, String> titles = new TreeMap<>();
         memory.all().forEach(bug -> titles.put(bug.signature().id(), bug.title()));
 
@@ -43,12 +52,9 @@ record IndexPage(Path results) {
         data.put("writtenAt", OffsetDateTime.now(ZoneId.systemDefault()).toString());
         data.put("runs", runs);
         data.put("searches", searches);
-        data.put(
-                "nights",
-                nights.stream()
-                        .skip(earlier)
-                        .flatMap(name -> Night.read(results, name).stream())
-                        .toList());
+        data.put("nights", latest);
+        data.put("outcomes", latest.stream().map(NightOutcome::of).toList());
+        data.put("bugs", ShownBugs.of(last, others, memory, runs));
         data.put("earlierNights", nights.subList(0, earlier).reversed());
         data.put("signatures", memory.all());
         data.put("titles", titles);
@@ -58,7 +64,7 @@ record IndexPage(Path results) {
                 resource("index.html"),
                 Map.of("SITESTYLE", resource("site.css")),
                 StoredJson.JSON.writeValueAsString(data),
-                List.of(resource("listing.js"), resource("site.js")));
+                List.of(resource("listing.js"), resource("bug-cards.js"), resource("site.js")));
     }
 
     private Signatures memory(List<String> notes) {

@@ -1,6 +1,7 @@
 package dev.ordeal.results.site;
 
 import dev.ordeal.results.night.Night;
+import dev.ordeal.results.night.NightOutcome;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.page.Breadcrumbs;
 import dev.ordeal.results.page.HtmlPage;
@@ -14,13 +15,9 @@ import java.time.OffsetDateTime;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The page of one night, `nights/NIGHT/index.html`. It links only to records that still exist.
@@ -29,12 +26,7 @@ final class NightPage {
     private final Night night;
     private final List<Run> runs;
     private final List<ListedSearch> searches;
-
-    /// By the id of the violation.
-    private final Map<String, Night.Details> details = new TreeMap<>();
-
-    /// By the id of the violation, the bug that was planted in the run of its report, which may be one of an earlier night.
-    private final Map<String, String> plantedBugs = new TreeMap<>();
+    private final ShownBugs bugs;
 
     NightPage(
             Path results,
@@ -61,16 +53,7 @@ final class NightPage {
                                         search.head().writtenAt(),
                                         Night.Tested::searches))
                         .toList();
-        for (Night.Seen seen : night.signatures()) {
-            Optional.ofNullable(seen.details())
-                    .or(() -> remembered(seen, memory))
-                    .ifPresent(known -> details.put(seen.id(), known));
-        }
-        details.forEach((id, known) ->
-                allRuns.stream()
-                        .filter(run -> run.report().equals(known.report()))
-                        .flatMap(run -> Stream.ofNullable(run.summary().bug()))
-                        .forEach(bug -> plantedBugs.put(id, bug)));
+        bugs = ShownBugs.of(night, List.of(), memory, allRuns);
     }
 
     static Path file(Path results, String night) {
@@ -85,10 +68,9 @@ final class NightPage {
         Set<String> files = linkedFiles();
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("night", night);
-        data.put("groups", night.groups());
-        data.put("details", details);
+        data.put("outcome", NightOutcome.of(night));
+        data.put("bugs", bugs);
         data.put("runs", runs);
-        data.put("plantedBugs", plantedBugs);
         data.put("searches", searches);
         data.put("files", files);
         data.put("previous", previous);
@@ -103,7 +85,10 @@ final class NightPage {
                                 "CRUMBS", Breadcrumbs.INDEX_ONLY.html(),
                                 "SITESTYLE", resource("site.css")),
                         StoredJson.JSON.writeValueAsString(data),
-                        List.of(resource("listing.js"), resource("night.js"))));
+                        List.of(
+                                resource("listing.js"),
+                                resource("bug-cards.js"),
+                                resource("night.js"))));
         for (Run run : runs) {
             Breadcrumbs.linkToNight(
                     results.resolve(run.report()),
@@ -126,11 +111,7 @@ final class NightPage {
         Set<String> files = new TreeSet<>();
         runs.forEach(run -> files.add(run.report()));
         searches.forEach(search -> files.addAll(search.files()));
-        details.values().stream()
-                .map(Night.Details::report)
-                .filter(Objects::nonNull)
-                .flatMap(report -> Stream.of(report, report.replace("report.html", "finding.md")))
-                .forEach(files::add);
+        bugs.listFiles().forEach(files::add);
         files.removeIf(file -> !Files.exists(results.resolve(file)));
         return files;
     }
@@ -160,22 +141,6 @@ final class NightPage {
         } catch (DateTimeException unknown) {
             return false;
         }
-    }
-
-    /// For a violation whose details the night has not recorded.
-    private static Optional<Night.Details> remembered(Night.Seen seen, Signatures memory) {
-        return memory.find(seen.id())
-                .map(bug ->
-                        new Night.Details(
-                                bug.campaign(),
-                                bug.sentence(),
-                                bug.count().first(),
-                                null,
-                                bug.smallest().command(),
-                                bug.smallest().report(),
-                                false,
-                                null,
-                                null));
     }
 
     private static String resource(String name) {

@@ -1,9 +1,12 @@
 package dev.ordeal.results.site;
 
+import dev.ordeal.results.night.Bug;
+import dev.ordeal.results.night.KnownEntries;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Night.Campaign;
 import dev.ordeal.results.night.Night.Details;
 import dev.ordeal.results.night.Night.Seen;
+import dev.ordeal.results.night.NightOutcome;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.report.files.Markdown;
@@ -15,13 +18,13 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// The summary of a night in Markdown, as build servers show it: the violations, the campaigns, and the story of each group that fails
+/// The summary of a night in Markdown, as build servers show it: the violations, the campaigns, and the story of each bug that fails
 /// the job, with the command that repeats it.
 public final class NightSummary {
     /// GitHub shows at most a mebibyte for each step, and a reader less.
     private static final int MAX_LENGTH = 60_000;
 
-    private static final int MAX_SIGNATURES = 50;
+    private static final int MAX_BUGS = 50;
     private static final int MAX_STORIES = 5;
 
     private final Night night;
@@ -62,6 +65,7 @@ public final class NightSummary {
                 "## %s, nightly run of %s\n"
                         .formatted(Markdown.text(night.suite()), night.night()));
         lines.add("**%s**\n".formatted(Markdown.text(night.sentence())));
+        lines.add(Markdown.text(NightOutcome.of(night).job()) + "\n");
         lines.add(
                 "The page of this night: "
                         + link.apply("nights/" + night.night() + "/index.html")
@@ -70,12 +74,13 @@ public final class NightSummary {
         if (!night.signatures().isEmpty()) {
             violations();
         }
+        KnownEntries.suggest(night)
+                .ifPresent(entries -> {
+                    lines.add("\n" + Markdown.text(entries.instruction()) + "\n");
+                    lines.add(Markdown.block("yaml", entries.lines()));
+                });
         campaigns();
-        night.groups().stream()
-                .map(List::getFirst)
-                .filter(Seen::failsJob)
-                .limit(MAX_STORIES)
-                .forEach(this::story);
+        night.bugs().stream().filter(Bug::failsJob).limit(MAX_STORIES).forEach(this::story);
         night.campaigns().forEach(this::remarks);
         String text = String.join("\n", lines) + "\n";
         return text.length() <= MAX_LENGTH
@@ -86,30 +91,37 @@ public final class NightSummary {
     private void violations() {
         lines.add("\n| violation | bug id | | runs tonight | since | issue | report |");
         lines.add("|---|---|---|---:|---|---|---|");
-        for (Seen seen : night.signatures().stream().limit(MAX_SIGNATURES).toList()) {
-            Details details = seen.details();
-            row(
-                    Stream.of(
-                            (seen.group().equals(seen.id()) ? "" : "↳ ")
-                                    + Markdown.text(seen.title()),
-                            Markdown.code(seen.id()),
-                            seen.state().name().toLowerCase(Locale.ROOT),
-                            count(seen.runs()),
-                            details == null ? "" : sight(details.since()),
-                            seen.issue().matches("https?://[^\\s<>]+")
-                                    ? "<" + seen.issue() + ">"
-                                    : Markdown.text(seen.issue()),
-                            details == null || details.report() == null
-                                    ? ""
-                                    : link.apply(details.report())));
+        List<Bug> bugs = night.bugs();
+        for (Bug bug : bugs.stream().limit(MAX_BUGS).toList()) {
+            bug.members().forEach(seen -> violation(bug, seen));
         }
-        if (night.groups().size() < night.signatures().size()) {
+        if (bugs.size() < night.signatures().size()) {
             lines.add(
-                    "\n↳ marks a violation whose runs have a symptom in common with those above it, so it may be the same bug.");
+                    "\n↳ marks another id of the bug above it. Their runs have a symptom in common.");
         }
-        if (night.signatures().size() > MAX_SIGNATURES) {
-            lines.add("\n" + count(night.signatures().size()) + " violations in all");
+        if (bugs.size() > MAX_BUGS) {
+            lines.add("\n" + count(bugs.size()) + " bugs in all");
         }
+    }
+
+    private void violation(Bug bug, Seen seen) {
+        Details details = seen.details();
+        String issue = seen.listing().issue();
+        boolean isLead = seen.equals(bug.lead());
+        String listing = isLead ? bug.describeListing() : "";
+        row(
+                Stream.of(
+                        (isLead ? "" : "↳ ") + Markdown.text(seen.title()),
+                        Markdown.code(seen.id()),
+                        bug.state().word() + (listing.isEmpty() ? "" : " (" + listing + ")"),
+                        count(seen.runs()),
+                        details == null ? "" : sight(details.period().since()),
+                        issue.matches("https?://[^\\s<>]+")
+                                ? "<" + issue + ">"
+                                : Markdown.text(issue),
+                        details == null || details.report() == null
+                                ? ""
+                                : link.apply(details.report())));
     }
 
     private void campaigns() {
@@ -130,19 +142,21 @@ public final class NightSummary {
         }
     }
 
-    private void story(Seen seen) {
+    private void story(Bug bug) {
+        Seen seen = bug.example();
         Details details = Objects.requireNonNull(seen.details());
-        lines.add("\n### " + Markdown.text(seen.title()) + "\n");
+        Night.Period period = details.period();
+        lines.add("\n### " + Markdown.text(bug.title()) + "\n");
         lines.add(Markdown.text(details.sentence()) + "\n");
+        lines.add(Markdown.text(bug.explainFailure()) + "\n");
         String before =
-                details.lastWithout() == null ? "" : ", but not on " + sight(details.lastWithout());
+                period.lastWithout() == null ? "" : ", but not on " + sight(period.lastWithout());
         lines.add(
-                details.goneOn() == null
+                period.goneOn() == null
                         ? "Seen since %s%s. To repeat it:\n"
-                                .formatted(sight(details.since()), before)
-                        : "It was gone on %s, and is back: seen on %s%s. To repeat it:\n"
-                                .formatted(
-                                        sight(details.goneOn()), sight(details.since()), before));
+                                .formatted(sight(period.since()), before)
+                        : "It was gone on %s, and came back: seen on %s%s. To repeat it:\n"
+                                .formatted(sight(period.goneOn()), sight(period.since()), before));
         lines.add(Markdown.block("", List.of(details.command())));
         if (details.smallest() != null) {
             lines.add(

@@ -1,8 +1,8 @@
 "use strict";
 (() => {
   const { root, el, byId, count, plural, span, badge, table, command } = blocks;
-  const { night, groups, details, plantedBugs, runs, searches, files, previous, next } = JSON.parse(byId("data").textContent);
-  const list = listing("../../", files);
+  const { night, outcome, bugs, runs, searches, files, previous, next } = JSON.parse(byId("data").textContent);
+  const list = listing("../../", files), cards = bugCards(list, bugs.planted);
   const EFFECTIVE = "effective ", DOUBTS = "inconclusive results";
   const hint = (text) => el("p", { class: "hint" }, text);
   const section = (attributes, heading, ...parts) => document.querySelector("main").append(el("section", attributes, el("h2", {}, heading), el("div", { class: "body" }, ...parts)));
@@ -12,23 +12,15 @@
 
   if (previous) byId("neighbours").append(el("a", { href: list.nightHref(previous), rel: "prev" }, "← " + previous));
   if (next) byId("neighbours").append(el("a", { href: list.nightHref(next), rel: "next" }, next + " →"));
-  document.querySelector("header").append(list.banner(night, "Night " + night.night));
+  document.querySelector("header").append(list.banner(night, outcome, "Night " + night.night));
 
   // ---------------------------------------------------------------- what broke, since when, and how to repeat it
-  function drawBug(group) {
-    const violations = group.map((seen) => ({ ...seen, ...details[seen.id], plantedBug: plantedBugs[seen.id] })).sort((a, b) => Number(b.state === "NEW") - Number(a.state === "NEW"));
-    const { since, goneOn, lastWithout, campaign, runs: tonight, state, failsJob } = violations[0];
-    const seen = tonight ? ["seen in " + plural(tonight, "run"), ...(campaign ? [" of the campaign ", campaignLink(campaign)] : [])]
-      : [state === "GONE" ? "no longer seen" : "not seen, but not yet known to be fixed"];
-    return list.bug(violations, [
-      [state === "GONE" ? "First seen" : state === "BACK" ? "Back since" : "Since", since && [el("b", {}, list.sight(since)), lastWithout ? "; not seen at " + list.sight(lastWithout) : ""]],
-      ["Gone since", state === "GONE" && el("b", {}, list.sight(night))],
-      ["Was gone", goneOn && "at " + list.sight(goneOn)],
-      ["This night", [...seen, failsJob && state === "KNOWN" ? "; it fails the job until it is fixed, or until you add its id under \"known\" in the suite file" : ""]],
-    ]);
+  function drawBug(bug) {
+    const campaign = bug.example.runs && bug.example.details?.campaign;
+    return cards.drawBug(bug, [["This night", [cards.describeRuns(bug), ...(campaign ? [", by the campaign ", campaignLink(campaign)] : [])]]]);
   }
   function showBugs(state, heading) {
-    const some = groups.filter((group) => list.stateOf(group) === state);
+    const some = bugs.ofNight.filter((bug) => bug.state.toLowerCase() === state);
     if (some.length) section({ id: state }, heading, some.map(drawBug));
   }
 
@@ -88,14 +80,16 @@
       deleted ? hint(plural(deleted, "record is", "records are") + " no longer kept.") : null, events.length ? hint(events.join(" · ")) : null);
   }
 
-  // Known bugs come after the night's tests if there is news, so that the first screen has room for both.
-  const hasNews = ["new", "undecided", "failed", "unfinished"].includes(list.outcomeOf(night));
+  // Known bugs come after the night's tests if there is other news, so that the first screen has room for both.
+  const isKnownFirst = ["known", "valid"].includes(outcome.kind) || bugs.ofNight.some((bug) => bug.state === "KNOWN" && bug.failsJob);
   showBugs("new", "New");
   showBugs("back", "Back");
-  if (!hasNews) showBugs("known", "Still open");
+  showBugs("expired", "Listing expired");
+  if (isKnownFirst) showBugs("known", "Still open");
+  if (bugs.knownEntries) section({ id: "todo" }, "What to do", cards.drawKnownEntries(bugs.knownEntries));
   showDoubts();
   showTested();
-  if (hasNews) showBugs("known", "Still open");
+  if (!isKnownFirst) showBugs("known", "Still open");
   showBugs("gone", "Gone");
   night.campaigns.forEach(showCampaign);
   const isListed = night.campaigns.some(({ tested }) => tested.records.length || tested.searches.length);

@@ -125,44 +125,42 @@
   }
   function showNights() {
     const last = site.nights.at(-1), earlier = site.earlierNights;
-    document.querySelector("header").append(list.banner(last, el("a", { href: list.nightHref(last.night) }, "Latest night, " + last.night)));
-    const square = (night) => {
-      const outcome = list.outcomeOf(night), label = [list.sight(night), list.headline(night), ...night.signatures.slice(0, 3).map((seen) => seen.title)];
+    document.querySelector("header").append(list.banner(last, site.outcomes.at(-1), el("a", { href: list.nightHref(last.night) }, "Latest night, " + last.night)));
+    const square = (night, i) => {
+      const { kind: outcome, headline } = site.outcomes[i], titles = night.signatures.filter((seen) => seen.id === seen.group).map((seen) => seen.title);
+      const label = [list.sight(night), headline, ...titles.slice(0, 3)];
       return withTip(el("a", { class: outcome, href: list.nightHref(night.night), "aria-label": label.join(": ") }, el("b", {}, list.OUTCOMES[outcome][0]), night.night.slice(5, 10)), label);
     };
     fill("nights", el("div", { class: "strip" }, site.nights.map(square)), legend(Object.values(list.OUTCOMES).map((outcome) => [null, outcome.join(" ")])),
       el("p", { class: "links hint" }, "Campaigns of the latest night:", last.campaigns.map(({ name }) => el("a", { href: list.nightHref(last.night) + "#campaign-" + encodeURIComponent(name) }, name))),
       earlier.length ? el("details", {}, el("summary", {}, plural(earlier.length, "earlier night")), el("p", { class: "links hint" }, earlier.map((name) => el("a", { href: list.nightHref(name) }, name)))) : null);
   }
-  function showBugs() {
-    // The last night that saw a violation has its group, its place in that group, and the worst run that showed it.
-    const mentions = [...site.nights].reverse().flatMap((night) => night.signatures).filter((seen) => seen.runs);
-    const bugs = site.signatures.map((bug) => {
-      const { id } = bug.signature, place = mentions.findIndex((seen) => seen.id === id), seen = mentions[place];
-      const state = bug.gone ? "GONE" : site.nights.at(-1)?.signatures.includes(seen) ? seen.state : "KNOWN";
-      return {
-        ...bug, since: bug.trail.since || bug.first, ...seen?.details, id, state, smallest: seen?.details?.smallest || bug, title: seen?.details ? seen.title : site.titles[id],
-        place: seen ? place : mentions.length, group: seen?.group || id, issue: seen?.issue,
-        plantedBug: runs.find((run) => `runs/${run.name}/report.html` === (seen?.details?.report || bug.report))?.bug,
-      };
-    }).sort((a, b) => a.place - b.place);
-    const draw = (some) => [...group(some, (bug) => bug.group).values()].map((violations) => {
-      const { id, title, gone, since, goneOn, first, last, runs: runCount, nights, campaign, smallest } = violations[0], { story, repeats } = smallest;
-      const total = `; seen in ${plural(runCount, "run")} on ${plural(nights, "night")}, last on ${last.night} by the campaign ${campaign}`;
-      const isBack = since.night !== first.night;
-      const wentOn = site.nights.findLast((night) => night.signatures.some((seen) => seen.id === id && seen.state === "GONE"));
-      return list.bug(violations, [
-        ["Gone since", gone && el("b", {}, wentOn ? list.sight(wentOn) : "a night after " + last.night)],
-        ["Back since", isBack && [el("b", {}, list.sight(since)), goneOn ? "; it was gone at " + list.sight(goneOn) : ""]],
-        isBack ? ["First seen", list.sight(first) + total] : ["Since", [el("b", {}, list.sight(since)), total]],
-        ["Its id is from", title !== site.titles[id] && site.titles[id]],
-        ["Smallest run", story.length && el("details", { class: "story" }, el("summary", {}, "What happens in it" + (repeats ? ` (${repeats})` : "")),
-          el("pre", {}, [...story, "", smallest.command].join("\n")), list.link(smallest.report, "its report"))],
-      ]);
+  /** What the memory of all nights adds to the card of a bug. */
+  function listHistory({ members, example, title }) {
+    const recall = (id) => site.signatures.find((bug) => bug.signature.id === id);
+    const totals = members.filter(({ id }) => recall(id)).map(({ id }) => {
+      const { runs: runCount, nights, first, last, campaign } = recall(id);
+      const dates = nights > 1 ? `from ${first.night} to ${last.night}` : last.night;
+      return el("div", {}, `seen in ${plural(runCount, "run")} on ${plural(nights, "night")} (${dates})${members.length > 1 ? " as " + id : ""}, by the campaign ${campaign}`);
     });
-    const open = draw(bugs.filter((bug) => !bug.gone)), gone = draw(bugs.filter((bug) => bug.gone));
-    fill("signatures", open.length ? open : el("p", { class: "bug" }, site.notes.length ? "None could be read." : "None."),
-      gone.length ? el("details", { class: "bug" }, el("summary", {}, plural(gone.length, "bug is", "bugs are") + " gone"), gone) : null);
+    const smallest = example.details?.smallest || recall(example.id), ownTitle = site.titles[members[0].id];
+    return [
+      ["All nights", totals.length && totals],
+      ["Its id is from", ownTitle && !title.endsWith(ownTitle) && ownTitle],
+      ["Smallest run", smallest?.story.length && el("details", { class: "story" }, el("summary", {}, "What happens in it" + (smallest.repeats ? ` (${smallest.repeats})` : "")),
+        el("pre", {}, [...smallest.story, "", smallest.command].join("\n")), list.link(smallest.report, "its report"))],
+    ];
+  }
+  function showBugs() {
+    const { ofNight, others, knownEntries, planted } = site.bugs, cards = bugCards(list, planted);
+    const isGone = (bug) => bug.state === "GONE", isOpen = (bug) => !isGone(bug);
+    const draw = (bug) => cards.drawBug(bug, [["Latest night", ofNight.includes(bug) && cards.describeRuns(bug)], ...listHistory(bug)]);
+    const open = ofNight.filter(isOpen), untested = others.filter(isOpen), gone = ofNight.filter(isGone), goneEarlier = others.filter(isGone);
+    const none = site.notes.length ? "None could be read." : untested.length ? "None in the latest night." : "None.";
+    fill("signatures", open.length ? open.map(draw) : el("p", { class: "bug" }, none), knownEntries && cards.drawKnownEntries(knownEntries));
+    if (untested.length) fill("other-bugs", untested.map(draw));
+    if (gone.length) fill("gone", gone.map(draw));
+    if (goneEarlier.length) fill("gone", el("details", { class: "earlier" }, el("summary", {}, plural(goneEarlier.length, "bug was", "bugs were") + " gone before the latest night"), goneEarlier.map(draw)));
   }
 
   // ---------------------------------------------------------------- workload × fault × system

@@ -94,12 +94,12 @@ final class NightFilesTest {
         new Signatures("2026-03-01", List.of()).write(results);
         Path file = results.resolve("signatures.json");
         String text = Files.readString(file);
-        assertThat(text).startsWith("{\n  \"formatVersion\" : 7,");
-        Files.writeString(file, text.replace(" : 7,", " : 8,"));
+        assertThat(text).startsWith("{\n  \"formatVersion\" : 8,");
+        Files.writeString(file, text.replace(" : 8,", " : 9,"));
         assertThatExceptionOfType(RecordException.class)
                 .isThrownBy(() -> Signatures.read(results))
                 .withMessageEndingWith(
-                        "signatures.json: a newer Ordeal wrote this, in version 8 of the format; this one reads up to version 7");
+                        "signatures.json: a newer Ordeal wrote this, in version 9 of the format; this one reads up to version 8");
     }
 
     private static Night night(String name, String startedAt) {
@@ -130,7 +130,7 @@ final class NightFilesTest {
                                 "stale read",
                                 Night.State.GONE,
                                 0,
-                                "",
+                                Listing.NONE,
                                 "0011223344",
                                 null)),
                 List.of(),

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.events.HttpOutcomes;
+import dev.ordeal.results.night.Listing;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Sightings.Sight;
 import dev.ordeal.results.page.Browser;
@@ -197,7 +198,7 @@ final class SitePageIT {
                                         "sold twice",
                                         Night.State.NEW,
                                         1,
-                                        "",
+                                        Listing.NONE,
                                         "0123456789",
                                         null)),
                         List.of(),
@@ -245,13 +246,15 @@ final class SitePageIT {
         Night.Details details =
                 new Night.Details(
                         markup,
+                        null,
                         "k1 lost " + markup,
-                        new Sight("2026-03-02", "bad2"),
-                        new Sight("2026-03-01", "good1"),
+                        new Night.Period(
+                                new Sight("2026-03-02", "bad2"),
+                                new Sight("2026-03-01", "good1"),
+                                null),
                         "ordeal replay lost.json",
                         null,
                         true,
-                        null,
                         null);
         Night.Tested tested =
                 new Night.Tested(
@@ -290,11 +293,17 @@ final class SitePageIT {
                                         "lost write",
                                         Night.State.NEW,
                                         1,
-                                        "javascript:0",
+                                        new Listing("javascript:0", "2026-03-01", true),
                                         "a",
                                         details),
                                 new Night.Seen(
-                                        "b", "wrong count", Night.State.NEW, 1, "", "a", details)),
+                                        "b",
+                                        "wrong count",
+                                        Night.State.NEW,
+                                        1,
+                                        Listing.NONE,
+                                        "a",
+                                        details)),
                         List.of("elections fell by half"),
                         List.of(),
                         List.of())
