@@ -1,5 +1,6 @@
 package dev.ordeal.junit;
 
+import dev.ordeal.results.record.NumberedPaths;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
 import dev.ordeal.results.record.RunDirectory;
@@ -165,17 +166,33 @@ record SystemRun(Path results, SessionOptions sessions) {
                 + Plural.plain(plan.plan().operationCount(), "operation");
     }
 
-    /// Writes the finding of a violated run into a directory of regression files, under the id of its bug.
-    SystemOutcome keep(SystemOutcome violated, Path directory) {
+    /// Writes the finding of a violated run into a directory of regression files, under the id of its bug. It replaces no file,
+    /// because an earlier one may be the only plan that shows another cause.
+    ///
+    /// @param isAskedFor whether the user has asked for this finding. Otherwise a bug gets only one file, not one for each build
+    SystemOutcome keep(SystemOutcome violated, Path directory, boolean isAskedFor) {
         RunDirectory run = Objects.requireNonNull(violated.run());
         Regression finding = Regression.ofRun(readPlan(run), run);
-        Path file = directory.resolve(Objects.requireNonNull(finding.expected()).id() + ".json");
+        NumberedPaths files =
+                new NumberedPaths(
+                        directory, Objects.requireNonNull(finding.expected()).id(), ".json");
         try {
+            List<Integer> earlier = files.listNumbers();
+            if (!earlier.isEmpty() && !isAskedFor) {
+                return violated.keptIn(files.get(earlier.getLast()));
+            }
+            Path file = files.get(files.findNextNumber());
             RegressionFile.write(finding, BuildProperties.get(), file);
+            for (int number : earlier) {
+                if (Files.mismatch(files.get(number), file) < 0) {
+                    Files.delete(file);
+                    return violated.keptIn(files.get(number));
+                }
+            }
+            return violated.keptIn(file);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return violated.keptIn(file);
     }
 
     private static Scenario readPlan(RunDirectory run) {

@@ -236,7 +236,7 @@ final class SystemStart {
 
     private SystemOutcome keepIfWanted(SystemOutcome outcome) {
         return (test.keeps || invocation.keeps()) && outcome.verdict() instanceof Verdict.Violated
-                ? runs.keep(outcome, invocation.regressionDirectory())
+                ? runs.keep(outcome, invocation.regressionDirectory(), invocation.keeps())
                 : outcome;
     }
 }

@@ -2,6 +2,7 @@ package dev.ordeal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.search.guided.SearchDirectory;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.cli.Main;
@@ -120,7 +121,14 @@ final class ReleasedFilesTest {
         Space space =
                 explore(FILES + "/365a9e97/programs/store/ordeal.yaml")
                         .space(ReleasedProjectIT.SEED);
-        Path directory = explore("store/ordeal.yaml").journalDirectory(space, results);
+        Path directory =
+                SearchDirectory.listResumable(
+                                results,
+                                explore("store/ordeal.yaml").title(space)
+                                        + "-"
+                                        + ReleasedProjectIT.SEED)
+                        .getFirst()
+                        .path();
         assertThat(directory).isDirectory();
 
         try (Journal journal = Journal.resume(directory, space.base(), out::write)) {

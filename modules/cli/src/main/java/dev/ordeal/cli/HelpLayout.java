@@ -48,7 +48,7 @@ enum HelpLayout {
                             "--system --cluster --hosts --nodes --version --mode --start-timeout --plugins -D"),
                     new Group(
                             "Search and seeds",
-                            "--budget --tries --seed --seeds --keep-going --resume --known --around --shrink --shard --master"),
+                            "--budget --tries --seed --seeds --keep-going --resume --search --known --around --shrink --shard --master"),
                     new Group("Faults", "--faults --upgrade-from --skip-unchanged --pace --disk"),
                     new Group(
                             "Load",

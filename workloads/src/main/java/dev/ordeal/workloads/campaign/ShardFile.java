@@ -2,6 +2,7 @@ package dev.ordeal.workloads.campaign;
 
 import static dev.ordeal.checker.io.Json.JSON;
 
+import dev.ordeal.results.record.NumberedPaths;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -29,12 +30,22 @@ public record ShardFile(String command, Shard shard, JsonNode work, JsonNode res
         return new ShardFile(command, shard, JSON.valueToTree(work), JSON.valueToTree(results));
     }
 
-    /// Writes the file into a folder, where it replaces an earlier one of the same shard. A reader never finds a part of it.
+    /// Writes the file into a folder. A reader never finds a part of it. An earlier result of the same shard moves to `earlier/`, under a name that
+    /// `merge` reads only if it is given that file.
     ///
     /// @param title the beginning of its name, the same for all shards of the campaign
     public Path write(Path folder, String title) throws IOException {
         Files.createDirectories(folder);
-        Path file = folder.resolve("%s-%s-of-%s.json".formatted(title, shard.number(), shard.of()));
+        String name = "%s-%s-of-%s".formatted(title, shard.number(), shard.of());
+        Path file = folder.resolve(name + ".json");
+        if (Files.exists(file)) {
+            NumberedPaths earlier =
+                    new NumberedPaths(
+                            Files.createDirectories(folder.resolve("earlier")),
+                            name,
+                            ".earlier.json");
+            Files.copy(file, earlier.get(earlier.findNextNumber()));
+        }
         ObjectNode json = JSON.createObjectNode().put(VERSION_FIELD, VERSION);
         json.setAll(JSON.<ObjectNode>valueToTree(this));
         Folders.replaceFile(file, json.toString());

@@ -58,6 +58,19 @@ public record RunOrigin(
 
     /// Writes nothing for a run that has neither.
     public static void write(Path directory, RunSpec spec) {
+        writeTo(directory.resolve(FILE), spec);
+    }
+
+    /// Writes the origin of a plan that has no record, and shares its directory with other plans.
+    public static void writeBeside(Path plan, RunSpec spec) {
+        writeTo(fileBeside(plan), spec);
+    }
+
+    private static Path fileBeside(Path plan) {
+        return plan.resolveSibling("." + plan.getFileName() + ".origin");
+    }
+
+    private static void writeTo(Path file, RunSpec spec) {
         String description = descriptionOf(spec).map(Path::toString).orElse("");
         // The command line loads a test as a plugin.
         List<Path> classes =
@@ -70,13 +83,19 @@ public record RunOrigin(
         if (!description.isEmpty() || !plugins.isEmpty()) {
             TestOrigin test = TestOrigin.of(spec.system()).orElse(null);
             StoredJson.write(
-                    directory.resolve(FILE),
+                    file,
                     new RunOrigin(description, plugins, test, markOf(description, plugins, test)));
         }
     }
 
     public static Optional<RunOrigin> in(Path directory) {
         return StoredJson.find(directory.resolve(FILE), RunOrigin.class);
+    }
+
+    /// Finds the origin of a plan: its own, or that of the record which contains it.
+    public static Optional<RunOrigin> ofPlan(Path plan) {
+        return StoredJson.find(fileBeside(plan), RunOrigin.class)
+                .or(() -> StoredJson.find(plan.resolveSibling(FILE), RunOrigin.class));
     }
 
     /// Whether this user has made the run, on this machine.

@@ -2,6 +2,7 @@ package dev.ordeal.cli.check;
 
 import static dev.ordeal.workloads.session.ExitCode.BAD_ARGUMENTS;
 
+import java.io.InputStream;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.linear.Linearizability;
 import dev.ordeal.cli.terminal.Choices;
@@ -143,7 +144,7 @@ public final class CheckCommand extends OrdealCommand {
     }
 
     @Override
-    public Integer call() throws InterruptedException {
+    public Integer call() throws IOException, InterruptedException {
         if (paths.size() == 1 && RunPath.isRun(paths.getFirst())) {
             plugins.loadThoseOf(paths.getFirst());
         }
@@ -158,12 +159,32 @@ public final class CheckCommand extends OrdealCommand {
         if (graph != null && !EvidenceGraph.isNamed(graph)) {
             throw new WrongArgument("--graph %s must end with .dot or .graphml", graph);
         }
+        requireReplaceable("--html", html);
+        requireReplaceable("--junit", junit);
         if (isDivided() && (html != null || graph != null)) {
             throw new WrongArgument(
                     "--html and --graph cannot be combined with --shard or --master: check the inputs of interest separately");
         }
         Optional<Integer> elsewhere = master.answerElsewhere();
         return elsewhere.isPresent() ? elsewhere.get() : answer(check.orElse(""), out(), err());
+    }
+
+    /// Refuses to write a report over a file of another kind. After `ordeal check --html *.jsonl`, that would be the first history.
+    private static void requireReplaceable(String option, @Nullable Path report)
+            throws IOException {
+        if (report == null
+                || !Files.isRegularFile(report)
+                || report.toString().matches("(?i).*\\.(html?|xml)|/dev/.*")) {
+            return;
+        }
+        try (InputStream in = Files.newInputStream(report)) {
+            int first = in.read();
+            WrongArgument.when(
+                    first != -1 && first != '<',
+                    "%s would overwrite %s, which is not a report: name another file",
+                    option,
+                    report);
+        }
     }
 
     private boolean isDivided() {

@@ -169,7 +169,7 @@ record ExploredRuns(
         LinuxCluster.requireMachine();
         Space space = command.space(seed);
         Path corpus = command.corpusFile(space, shard, results);
-        Path directory = command.journalDirectory(space, results);
+        Path directory = command.createDirectory(space, results).path();
         turn.tested().addCommand(typed);
         turn.tested().addSearch(directory);
         SearchSummary summary;

@@ -144,9 +144,9 @@ final class NightTriage {
         } else if (triaged.isPresent()) {
             keepIfSmaller(turn, signature, triaged.get());
         } else if (violations.planOf(signature).isEmpty()) {
-            violations.keep(signature, plan, "not repeated", recorded);
+            violations.keep(signature, violation, "not repeated", recorded);
             turn.saveBugs();
-            violations.keep(signature, plan, repeats(turn, violation), recorded);
+            violations.keep(signature, violation, repeats(turn, violation), recorded);
         }
         keepWorstSymptom(turn, signature, violation, recorded);
         return known.isPresent() || returned.isPresent() ? Novelty.KNOWN : Novelty.NEW;
@@ -269,7 +269,7 @@ final class NightTriage {
         recorded.ifPresent(run ->
                 violations.keep(
                         signature,
-                        violation.plan(),
+                        violation,
                         isVirtual ? "violated again in a new process" : repeats(turn, violation),
                         run.judged()));
     }

@@ -11,7 +11,6 @@ import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.night.Trail;
 import dev.ordeal.results.night.Trail.Symptom;
-import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.Secrets;
@@ -36,13 +35,14 @@ import org.jspecify.annotations.Nullable;
 
 /// The bugs of this night and of earlier ones, each with its smallest plan.
 final class Violations {
-    private static final String UNSHRUNK_PLANS = "nights/";
+    private static final String PLANS = "plans";
 
     private final Signatures earlier;
     private final Sightings.Sight tonight;
     private final Path results;
     private final PrintWriter out;
     private final KnownBugs known;
+    private final BugPlans plans;
     private final Map<String, Sightings> found = new LinkedHashMap<>();
 
     /// The violations that are being shrunk, and have no final id yet.
@@ -60,6 +60,7 @@ final class Violations {
         this.tonight = new Sightings.Sight(begun.night().night(), begun.night().revision());
         this.results = results;
         this.out = out;
+        plans = new BugPlans(results);
 
         interrupted = new ArrayList<>(begun.pending());
         repetitions = new Repetitions(begun);
@@ -109,7 +110,8 @@ final class Violations {
         }
         Sightings.Smallest whole =
                 store(
-                        UNSHRUNK_PLANS + tonight.night() + "/unshrunk-" + signature.id() + ".json",
+                        "nights/" + tonight.night(),
+                        "unshrunk-" + signature.id(),
                         plan,
                         "not shrunk",
                         run);
@@ -119,7 +121,7 @@ final class Violations {
                         : List.of(plan.spec().seed());
         suspects.add(
                 once(turn.campaign(), signature, sentence, whole.command(), seeds)
-                        .shownBy(whole)
+                        .shownBy(whole, Secrets.KNOWN.masked(sentence))
                         .with(Trail.of(true, List.of())));
         turn.saveBugs();
     }
@@ -166,7 +168,8 @@ final class Violations {
                                 Stream.ofNullable(found.get(signature.id())),
                                 earlier.find(signature.id()).stream())
                         .flatMap(seen -> Stream.ofNullable(seen.smallest().plan()))
-                        .map(name -> name.startsWith(UNSHRUNK_PLANS) ? name : planName(signature))
+                        .map(name ->
+                                BugPlans.PATH.matcher(name).matches() ? name : planName(signature))
                         .findFirst();
         try {
             return stored.map(name -> Plans.read(results.resolve(name)));
@@ -179,22 +182,21 @@ final class Violations {
     /// Stores the smallest plan of a bug that this night has seen.
     ///
     /// @param run the recorded run of that plan; null if there is none
-    void keep(Signature signature, Scenario plan, String repeats, @Nullable JudgedRun run) {
-        Sightings.Smallest smallest = store(planName(signature), plan, repeats, run);
-        found.computeIfPresent(signature.id(), (id, seen) -> seen.shownBy(smallest));
-        addRecord(signature, plan, run);
+    void keep(Signature signature, Violation shown, String repeats, @Nullable JudgedRun run) {
+        Sightings.Smallest smallest = store(PLANS, signature.id(), shown.plan(), repeats, run);
+        String sentence = Secrets.KNOWN.masked(shown.sentence());
+        found.computeIfPresent(signature.id(), (id, seen) -> seen.shownBy(smallest, sentence));
+        addRecord(signature, shown.plan(), run);
     }
 
     private Sightings.Smallest store(
-            String name, Scenario plan, String repeats, @Nullable JudgedRun run) {
+            String folder, String name, Scenario plan, String repeats, @Nullable JudgedRun run) {
         List<String> story =
                 run == null ? List.of() : run.story().stream().map(Secrets.KNOWN::masked).toList();
         String report = directoryOf(run).map(ResultsSite::reportOf).orElse(null);
-        Path file = results.resolve(name);
-        PrivateFolders.createIn(results, Objects.requireNonNull(file.getParent()));
-        Plans.write(plan, file);
-        return new Sightings.Smallest(
-                name, repeats, story, PluginsOption.formatCommand("replay", file), report);
+        String file = plans.store(folder, name, plan);
+        String command = PluginsOption.formatCommand("replay", results.resolve(file));
+        return new Sightings.Smallest(file, repeats, story, command, report);
     }
 
     /// Whether this symptom may give a bug its title, and no run has been kept for it or for one as severe.
@@ -212,11 +214,7 @@ final class Violations {
     void keepSymptom(Signature signature, Violation shown, String repeats, JudgedRun run) {
         Signature name = BugGroups.symptomOf(shown.bug().toSignature());
         Sightings.Smallest smallest =
-                store(
-                        "plans/%s-%s.json".formatted(signature.id(), name.id()),
-                        shown.plan(),
-                        repeats,
-                        run);
+                store(PLANS, signature.id() + "-" + name.id(), shown.plan(), repeats, run);
         Sightings seen = Objects.requireNonNull(found.get(signature.id()));
         List<Symptom> symptoms = new ArrayList<>(seen.trail().symptoms());
         symptoms.removeIf(symptom -> symptom.signature().equals(name));

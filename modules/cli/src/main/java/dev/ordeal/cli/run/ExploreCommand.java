@@ -1,5 +1,6 @@
 package dev.ordeal.cli.run;
 
+import dev.ordeal.search.guided.SearchDirectory;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.cli.terminal.Choices;
 import dev.ordeal.cli.terminal.Durations;
@@ -11,7 +12,6 @@ import dev.ordeal.cli.terminal.ShardOption;
 import dev.ordeal.cli.terminal.SystemOptions;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
-import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.results.report.NextStep;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.guided.Exploration;
@@ -72,6 +72,7 @@ public final class ExploreCommand extends OrdealCommand {
                     "--budget",
                     "--tries",
                     "--resume",
+                    "--search",
                     "--keep-going",
                     "--known",
                     "--class-of-plan",
@@ -122,8 +123,15 @@ public final class ExploreCommand extends OrdealCommand {
     @Option(
             names = "--resume",
             description =
-                    "Continue an earlier search with the same options and --seed. The programs under test must be unchanged.")
+                    "Continue the latest search with the same options and --seed. The programs under test must be unchanged.")
     private boolean resumes;
+
+    @Option(
+            names = "--search",
+            paramLabel = "N",
+            description =
+                    "With --resume: continue the Nth search with these options and this seed, instead of the latest.")
+    private @Nullable Integer searchNumber;
 
     @Option(
             names = "--known",
@@ -156,6 +164,7 @@ public final class ExploreCommand extends OrdealCommand {
                 !budget.isPositive() || mostTries < 1, "--budget and --tries must be above 0");
         WrongArgument.when(
                 seed == null && (resumes || shard.isGiven()), "--resume and --shard need --seed");
+        WrongArgument.when(searchNumber != null && !resumes, "--search is only for --resume");
         knownIds.forEach(id ->
                 WrongArgument.when(
                         !id.matches("[0-9a-f]{10}"),
@@ -178,20 +187,29 @@ public final class ExploreCommand extends OrdealCommand {
         }
         KnownBugs known = new KnownBugs(knownIds);
         String repeat =
-                PluginsOption.formatCommand(typed(Set.of("--seed", "--resume")))
+                PluginsOption.formatCommand(typed(Set.of("--seed", "--resume", "--search")))
                         + " --seed "
                         + chosen;
+        LinuxCluster.requireMachine();
+        SearchDirectory directory =
+                resumes ? findEarlierSearch(space) : createDirectory(space, record.results());
         NextStep resume =
                 new NextStep(
                         "to resume",
-                        "%s --seed %s --resume"
+                        "%s --search %s --seed %s --resume"
                                 .formatted(
                                         PluginsOption.formatCommand(
-                                                typed(Set.of("--seed", "--resume", "--tries"))),
+                                                typed(
+                                                        Set.of(
+                                                                "--seed",
+                                                                "--resume",
+                                                                "--search",
+                                                                "--tries"))),
+                                        directory.number(),
                                         chosen));
         SearchSummary summary;
         SearchPrinter printer = new SearchPrinter(record, keepGoing);
-        try (Journal journal = openJournal(space);
+        try (Journal journal = openJournal(space, directory.path());
                 printer) {
             Exploration exploration =
                     new Exploration(space, journal, record.results(), known, printer);
@@ -201,8 +219,7 @@ public final class ExploreCommand extends OrdealCommand {
             }
             messages.println(
                     PluginsOption.formatCommand(typed(Set.of("--seed"))) + " --seed " + chosen);
-            messages.println(
-                    "search report: " + SearchPage.file(journalDirectory(space, record.results())));
+            messages.println("search report: " + SearchPage.file(directory.path()));
             record.announceSystem(space.base());
             record.announceDownload(Choices.system(space.base().system()));
             Interrupt handler = Interrupt.stopping(" the search", exploration::interrupt, messages);
@@ -226,7 +243,7 @@ public final class ExploreCommand extends OrdealCommand {
         shard.write(
                 "explore",
                 Map.of("command", identity(), "seed", chosen),
-                SearchShard.of(summary, journalDirectory(space, record.results())).toJson(),
+                SearchShard.of(summary, directory.path()).toJson(),
                 record.results(),
                 "explore-" + title(space, chosen),
                 messages);
@@ -269,9 +286,28 @@ public final class ExploreCommand extends OrdealCommand {
         return narrowing.space(workload, chosenSeed, systemOptions, record.rules);
     }
 
-    /// The directory of the journal of a search with these options.
-    public Path journalDirectory(Space space, Path results) {
-        return results.resolve("searches").resolve(title(space, space.base().seed()));
+    /// Creates the directory of a new search with these options.
+    public SearchDirectory createDirectory(Space space, Path results) {
+        return SearchDirectory.create(results, title(space, space.base().seed()));
+    }
+
+    /// Finds the search that `--resume` continues.
+    private SearchDirectory findEarlierSearch(Space space) {
+        List<SearchDirectory> searches =
+                SearchDirectory.listResumable(record.results(), title(space, space.base().seed()));
+        WrongArgument.when(
+                searches.isEmpty(),
+                "%s has no search with these options and this seed: leave out --resume",
+                record.results());
+        return searches.reversed().stream()
+                .filter(search -> searchNumber == null || search.number() == searchNumber)
+                .findFirst()
+                .orElseThrow(() ->
+                        new WrongArgument(
+                                "%s has no search %s with these options and this seed, only %s",
+                                record.results(),
+                                searchNumber,
+                                searches.stream().map(SearchDirectory::number).toList()));
     }
 
     /// The file in which nights keep the corpus of searches with these options.
@@ -281,14 +317,7 @@ public final class ExploreCommand extends OrdealCommand {
         return results.resolve("corpus").resolve(title(space) + suffix + ".json.gz");
     }
 
-    private Journal openJournal(Space space) {
-        LinuxCluster.requireMachine();
-        Path directory = journalDirectory(space, record.results());
-        WrongArgument.when(
-                resumes && !Journal.existsIn(directory),
-                "%s has no search with these options and this seed: leave out --resume",
-                record.results());
-        PrivateFolders.createIn(record.results(), directory);
+    private Journal openJournal(Space space, Path directory) {
         return WrongArgument.ifRefused(() ->
                 resumes
                         ? Journal.resume(directory, space.base(), record.messages()::println)

@@ -25,7 +25,7 @@ final class BisectCommandTest {
         Sight sight = new Sight("2026-03-01", "");
         Sightings seen =
                 Sightings.once(signature, "seeds", "", sight, "", List.of(), List.of())
-                        .shownBy(new Smallest("plan.json", "", List.of(), "", null));
+                        .shownBy(new Smallest("plan.json", "", List.of(), "", null), "");
         new Signatures("2026-03-01", List.of(seen)).write(folder);
         String[] arguments = {"bisect", "v1..v2", "--signature", signature.id(), "--results", "."};
         ProcessBuilder bisect = new ProcessBuilder(Launch.java(Main.class, arguments).command());

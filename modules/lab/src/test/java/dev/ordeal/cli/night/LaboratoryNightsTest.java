@@ -3,6 +3,10 @@ package dev.ordeal.cli.night;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.cli.run.Plans;
+import dev.ordeal.cli.terminal.Choices;
+import dev.ordeal.workloads.sim.Draw;
 import dev.ordeal.checker.commit.CommitRules;
 import dev.ordeal.cli.Main;
 import dev.ordeal.results.night.Night;
@@ -94,6 +98,20 @@ final class LaboratoryNightsTest {
                 .containsExactly(tuple(seen.id(), State.GONE));
         assertThat(Signatures.read(folder).all().getFirst().count().last().revision())
                 .isEqualTo("r-2026-03-02");
+    }
+
+    @Test
+    void aLaterNightKeepsThePlansThatEarlierPagesName() throws IOException {
+        Scenario first = Draw.of(Choices.workload("register"), 1, null, null).scenario();
+        Scenario second = Draw.of(Choices.workload("register"), 2, null, null).scenario();
+        BugPlans tonight = new BugPlans(folder);
+        assertThat(tonight.store("plans", "0a1b", second)).isEqualTo("plans/0a1b.json");
+        assertThat(tonight.store("plans", "0a1b", first)).isEqualTo("plans/0a1b.json");
+
+        assertThat(new BugPlans(folder).store("plans", "0a1b", second))
+                .isEqualTo("plans/0a1b-2.json");
+        assertThat(Plans.read(folder.resolve("plans/0a1b.json")).spec().seed()).isEqualTo(1);
+        assertThat(Plans.read(folder.resolve("plans/0a1b-2.json")).spec().seed()).isEqualTo(2);
     }
 
     /// Its id comes from a rule inside the nodes, whose smallest run loses nothing.

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /// All that is known about a signature: when it was seen, how often, and the smallest run that shows it.
 ///
 /// @param campaign the campaign that found it last
-/// @param sentence the verdict of the first run
+/// @param sentence the verdict of its smallest run
 /// @param seeds the seeds of the last runs that showed it, at most [#MAX_SEEDS]; later nights repeat the last one
 /// @param violations all violations in its runs, as [Signature#violation] names them, also of those that have another signature
 /// if they are alone
@@ -144,8 +144,10 @@ public record Sightings(
                 signature, campaign, sentence, count, smallest, seeds, violations, other);
     }
 
-    public Sightings shownBy(Smallest run) {
-        return new Sightings(signature, campaign, sentence, count, run, seeds, violations, trail);
+    /// Replaces the smallest run, and with it the sentence, so that a page describes what its command repeats.
+    public Sightings shownBy(Smallest run, String itsSentence) {
+        return new Sightings(
+                signature, campaign, itsSentence, count, run, seeds, violations, trail);
     }
 
     /// These runs and later ones. Those have a plan only if it has replaced the stored one.

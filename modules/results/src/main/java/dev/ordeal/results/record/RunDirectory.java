@@ -20,8 +20,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The folder of one run, `results/runs/<time>-<name>/`. It knows the paths of all files, and writes and reads `spec.json`; other
@@ -39,37 +37,17 @@ public record RunDirectory(Path path) {
     ///
     /// @throws RecordException if the results folder cannot be written to
     public static RunDirectory create(Path results, LocalDateTime startedAt, String name) {
-        Path runs = results.resolve("runs");
-        String stem = STAMP.format(startedAt) + "-" + name;
+        NumberedPaths paths =
+                new NumberedPaths(
+                        results.resolve("runs"), STAMP.format(startedAt) + "-" + name, "");
         try {
             PrivateFolders.createResults(results);
-            Files.createDirectories(runs);
-            for (int attempt = lastNumber(runs, stem) + 1; ; attempt++) {
-                Path path = runs.resolve(attempt == 1 ? stem : stem + "-" + attempt);
-                try {
-                    PrivateFolders.create(Files.createDirectory(path));
-                    Files.createDirectory(path.resolve("nodes"));
-                    return new RunDirectory(path);
-                } catch (FileAlreadyExistsException taken) {
-                    // Another run that started in the same second has this name. createDirectory is
-                    // atomic, so only one of them can have it.
-                }
-            }
+            RunDirectory run = new RunDirectory(paths.get(paths.createDirectory()));
+            Files.createDirectory(run.nodes());
+            return run;
         } catch (IOException e) {
             throw unwritable(results, e);
         }
-    }
-
-    /// The greatest number among the runs with this name; 0 if there is none. A new run must not take the name of a deleted one, to
-    /// which a bug may still refer.
-    private static int lastNumber(Path runs, String stem) throws IOException {
-        Pattern numbered = Pattern.compile(Pattern.quote(stem) + "(?:-(\\d{1,6}))?");
-        return Folders.list(runs).stream()
-                .map(run -> numbered.matcher(run.getFileName().toString()))
-                .filter(Matcher::matches)
-                .mapToInt(name -> name.group(1) == null ? 1 : Integer.parseInt(name.group(1)))
-                .max()
-                .orElse(0);
     }
 
     public static RecordException unwritable(Path results, IOException e) {

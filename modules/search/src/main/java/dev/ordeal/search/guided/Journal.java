@@ -9,7 +9,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.Bound;
-import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
@@ -108,7 +107,7 @@ public final class Journal implements AutoCloseable {
         lock = lock(directory);
     }
 
-    public static boolean existsIn(Path directory) {
+    static boolean existsIn(Path directory) {
         return Files.exists(directory.resolve(TRIES));
     }
 
@@ -123,18 +122,14 @@ public final class Journal implements AutoCloseable {
         return begin(directory, spec, Shard.WHOLE, corpus);
     }
 
-    /// Begins a search, and forgets an earlier one in that directory.
+    /// Begins a search in a [new directory][SearchDirectory#create].
     ///
     /// @param corpus a [CorpusFile] to start from, which need not exist; null: none
-    /// @throws RecordException if that search is still running
+    /// @throws RecordException if the directory has a search already
     public static Journal begin(Path directory, RunSpec spec, Shard shard, @Nullable Path corpus) {
         Journal journal = new Journal(directory, spec);
         try {
-            for (Path old : Folders.list(directory)) {
-                if (!old.endsWith(LOCK) && !old.endsWith(PrivateFolders.GIT_IGNORE)) {
-                    Folders.delete(old);
-                }
-            }
+            Files.createFile(journal.file());
             if (corpus != null && Files.exists(corpus)) {
                 Files.copy(corpus, journal.initialCorpus());
             }
@@ -149,7 +144,6 @@ public final class Journal implements AutoCloseable {
             if (!share.equals(Share.ALL)) {
                 StoredJson.write(directory.resolve(SHARE), share);
             }
-            Files.createFile(journal.file());
             return journal;
         } catch (IOException e) {
             journal.close();
@@ -215,7 +209,9 @@ public final class Journal implements AutoCloseable {
             throw RunDirectory.unwritable(directory, e);
         }
         throw new RecordException(
-                "another search is using " + directory + ": wait for it, or choose another --seed");
+                "another search is using "
+                        + directory
+                        + ": wait for it, or search without --resume");
     }
 
     private Optional<String> changedPrograms() {

@@ -1,7 +1,6 @@
 package dev.ordeal.search.guided;
 
 import dev.ordeal.checker.Bound;
-import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.application.Measurements;
@@ -38,10 +37,9 @@ public final class MergedSearch {
 
     private final Map<String, Discovery> known = new LinkedHashMap<>();
 
-    /// Its page replaces that of an earlier merge with this title.
+    /// Creates a new directory for its page.
     public MergedSearch(String title, Path results) {
-        directory = results.resolve("searches").resolve(title + "-merged");
-        PrivateFolders.createIn(results, directory);
+        directory = SearchDirectory.create(results, title + "-merged").path();
         page = SearchPageWriter.blank(directory, results);
     }
 

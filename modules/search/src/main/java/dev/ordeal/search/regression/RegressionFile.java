@@ -110,7 +110,7 @@ public final class RegressionFile {
         }
         try {
             ObjectNode json = PlanJson.parse(file);
-            return read(json, system.apply(systemOf(json, parent(file.toRealPath()))));
+            return read(json, system.apply(systemOf(json, file.toRealPath())));
         } catch (CharacterCodingException e) {
             throw new RecordException(file + ": this is not a plan: it is not text in UTF-8", e);
         } catch (IOException e) {
@@ -181,14 +181,14 @@ public final class RegressionFile {
     }
 
     /// A bare plan names its description as the user typed it, perhaps in another directory.
-    private static String systemOf(ObjectNode json, Path directory) {
+    private static String systemOf(ObjectNode json, Path file) {
         String stored = json.path("spec").path("system").asText();
         if (json.has(EXPECTS)) {
             return RunOrigin.isDescription(stored)
-                    ? directory.resolve(stored).normalize().toString()
+                    ? file.resolveSibling(stored).normalize().toString()
                     : stored;
         }
-        return RunOrigin.in(directory)
+        return RunOrigin.ofPlan(file)
                 .filter(RunOrigin::belongsToUser)
                 .map(RunOrigin::description)
                 .filter(description -> !new File(stored).isFile() && new File(description).isFile())

@@ -70,6 +70,24 @@ final class JournalTest {
         resume().close();
     }
 
+    @Test
+    void aRepeatedSearchLeavesTheEarlierOneWhole() throws IOException {
+        SearchDirectory first = SearchDirectory.create(directory, "store-1");
+        Journal.begin(first.path(), spec(), null).close();
+        Path tries = Files.writeString(first.path().resolve("tries.jsonl"), VERSION_1);
+        SearchDirectory second = SearchDirectory.create(directory, "store-1");
+        Journal.begin(second.path(), spec(), null).close();
+        SearchDirectory.create(directory, "store-1");
+        SearchDirectory.create(directory, "store-12");
+
+        assertThatThrownBy(() -> Journal.begin(first.path(), spec(), null))
+                .hasMessageContaining("a file is in the way");
+        assertThat(tries).hasContent(VERSION_1);
+        assertThat(second.path()).hasFileName("store-1-2");
+        assertThat(SearchDirectory.listResumable(directory, "store-1"))
+                .containsExactly(first, second);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"store.py", "ordeal.yaml"})
     void aChangedSystemIsNotResumed(String file) throws IOException {
