@@ -20,7 +20,6 @@ import com.tngtech.archunit.core.domain.JavaPackage;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import dev.ordeal.checker.Judge;
-import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.virtual.agent.Agent;
 import dev.ordeal.workloads.run.Runner;
 import java.io.IOException;
@@ -217,11 +216,6 @@ final class ArchitectureTest {
                 // the checks use.
                 .ignoreDependency(
                         belongToAnyOf(Judge.class), resideInAPackage("dev.ordeal.checker.*"))
-                // It makes each analysis of a run once, and the analyses read each other's results
-                // from it.
-                .ignoreDependency(
-                        belongToAnyOf(ReportedRun.class),
-                        resideInAPackage("dev.ordeal.results.report.*"))
                 .check(ALL);
     }
 

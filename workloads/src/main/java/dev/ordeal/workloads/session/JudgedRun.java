@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.session;
 
+import dev.ordeal.results.report.summary.Story;
+import dev.ordeal.results.report.text.BriefReport;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -131,8 +133,13 @@ public record JudgedRun(
                 && !(today.verdict() instanceof Verdict.Valid)) {
             // The record stays valid, but this command has not shown that it is.
             String text =
-                    ReportedRun.in(directory, directory.facts(), run.history(), run.nodes(), today)
-                            .text();
+                    TextReport.of(
+                            ReportedRun.in(
+                                    directory,
+                                    directory.facts(),
+                                    run.history(),
+                                    run.nodes(),
+                                    today));
             judged =
                     new JudgedRun(
                             today,
@@ -194,7 +201,8 @@ public record JudgedRun(
             Folders.write(page, HtmlReport.of(reported, guidance));
         }
         String text =
-                reported.text() + remarks.stream().map(JudgedRun::formatNote).collect(joining());
+                TextReport.of(reported)
+                        + remarks.stream().map(JudgedRun::formatNote).collect(joining());
         return new JudgedRun(
                 reported.judgement(),
                 run.history().size(),
@@ -202,8 +210,8 @@ public record JudgedRun(
                         .flatMap(List::stream)
                         .toList(),
                 text,
-                judgement.violated().isEmpty() ? text : reported.brief(),
-                reported.story(),
+                judgement.violated().isEmpty() ? text : BriefReport.of(reported),
+                Story.linesOf(reported),
                 directory.report());
     }
 

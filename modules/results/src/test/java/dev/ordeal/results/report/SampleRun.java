@@ -1,5 +1,6 @@
 package dev.ordeal.results.report;
 
+import dev.ordeal.results.report.words.Descriptions;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.Details;
 import dev.ordeal.checker.Evidence;

@@ -6,7 +6,7 @@ import dev.ordeal.results.page.Browser;
 import dev.ordeal.results.page.BrowserTab;
 import dev.ordeal.results.report.html.HtmlReport;
 import dev.ordeal.results.report.nodes.MessageDiagramTest;
-import dev.ordeal.results.report.nodes.TimelineRowsTest;
+import dev.ordeal.results.report.rows.TimelineRowsTest;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,7 @@
 package dev.ordeal.results.report.files;
 
+import dev.ordeal.results.report.cause.Explanation;
+import dev.ordeal.results.report.requests.RequestTrail;
 import dev.ordeal.applicationchecks.declared.RequestTemplates;
 import dev.ordeal.checker.OffendingRows;
 import dev.ordeal.checker.history.Operation;
@@ -8,8 +10,8 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.StoredJson;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.Lists;
+import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.report.words.Lists;
 import dev.ordeal.results.report.NextStep;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.ChosenViolation;
@@ -19,7 +21,7 @@ import dev.ordeal.results.report.requests.RowTable;
 import dev.ordeal.results.report.requests.SerialColumns;
 import dev.ordeal.results.report.requests.SerialEpisode;
 import dev.ordeal.results.report.requests.ServiceCall;
-import dev.ordeal.results.report.summary.Cause;
+import dev.ordeal.results.report.cause.Cause;
 import dev.ordeal.results.report.summary.FindingCard;
 import dev.ordeal.results.report.summary.Story;
 import dev.ordeal.results.report.text.TextReport;
@@ -37,11 +39,15 @@ final class BugReport {
     private static final int MAX_FACTS = 30;
 
     private final ReportedRun run;
+    private final Explanation explained;
+    private final RequestTrail trail;
     private final FindingCard card;
     private final List<String> paragraphs = new ArrayList<>();
 
     private BugReport(ReportedRun run, FindingCard card) {
         this.run = run;
+        this.explained = run.explanation().orElseThrow();
+        this.trail = explained.trail();
         this.card = card;
     }
 
@@ -91,7 +97,7 @@ final class BugReport {
     }
 
     private void addResult() {
-        ChosenViolation violation = run.violation().orElseThrow();
+        ChosenViolation violation = explained.violation();
         String check = "\"" + violation.finding.check() + "\"";
         OffendingRows rows = violation.evidence().rows();
         String expected =
@@ -101,7 +107,7 @@ final class BugReport {
         paragraphs.add(
                 "**Expected:** "
                         + text(
-                                run.serialEpisode().isPresent()
+                                trail.serialEpisode().isPresent()
                                         ? "the same result as when the requests run undisturbed, one at a time."
                                         : expected));
         paragraphs.add("**Seen:** " + text(card.sentence()));
@@ -115,7 +121,7 @@ final class BugReport {
                 paragraphs.add("And " + table.more() + " more.");
             }
         }
-        if (run.hasReplicas()) {
+        if (explained.requests().hasReplicas()) {
             addBlock(
                     "The nodes recorded:",
                     TextReport.rows(run, List.of(), Lists.first(violation.ownFacts(), MAX_FACTS)));
@@ -129,7 +135,8 @@ final class BugReport {
                                     columns.heads(),
                                     columns.rows().stream().map(BugReport::masked).toList()));
                 });
-        run.chosenLogs()
+        explained
+                .chosenLogs()
                 .ifPresent(logs -> {
                     paragraphs.add(text(logs.caption()));
                     paragraphs.add(
@@ -138,8 +145,10 @@ final class BugReport {
                                     logs.texts().stream().map(BugReport::masked).toList()));
                 });
         List<String> reads =
-                run.calls().stream()
-                        .filter(call -> run.isFromClient(call) && call.is(RecordedExchange::isRead))
+                trail.traffic().calls().stream()
+                        .filter(call ->
+                                trail.traffic().isFromClient(call)
+                                        && call.is(RecordedExchange::isRead))
                         .filter(call ->
                                 call.operation() >= 0
                                         && FindingCard.evidence(run)
@@ -178,9 +187,10 @@ final class BugReport {
                         () ->
                                 addBlock(
                                         "In the order of time:",
-                                        run.telling().map(Story::course).orElse(List.of())));
+                                        Story.of(run).map(Story::course).orElse(List.of())));
         addBlock("Logged at that time:", cause.logs());
-        run.nodeReport()
+        explained
+                .nodeReport()
                 .ifPresent(nodes -> {
                     addBlock("## " + NodeReport.HEADING, nodes.stateLines());
                     addBlock("## " + LogExcerpt.HEADING, nodes.excerpt().lines());
@@ -191,7 +201,7 @@ final class BugReport {
         RequestTemplates templates =
                 StoredJson.find(directory.requestTemplates(), RequestTemplates.class).orElse(null);
         List<Operation> culprits =
-                run.suspects().stream()
+                trail.suspects().stream()
                         .distinct()
                         .sorted(Comparator.comparingInt(Operation::index))
                         .toList();
@@ -200,8 +210,8 @@ final class BugReport {
         }
         boolean isRace =
                 culprits.size() == 2
-                        && run.overlap(culprits.getFirst(), culprits.getLast())
-                        && (run.isRace() || run.serialEpisode().isEmpty());
+                        && run.data().overlap(culprits.getFirst(), culprits.getLast())
+                        && (trail.isRace() || trail.serialEpisode().isEmpty());
         FindingScript.Script script =
                 FindingScript.of(
                         templates,
@@ -213,7 +223,7 @@ final class BugReport {
                                 FindingCard.evidence(run).operations().stream()
                                         .map(run.history()::operation)
                                         .toList(),
-                                run.serialEpisode().map(SerialEpisode::anomaly).orElse(null)));
+                                trail.serialEpisode().map(SerialEpisode::anomaly).orElse(null)));
         paragraphs.add("## To reproduce it");
         if (script.lines().isEmpty()) {
             paragraphs.add(text("There is no script, because " + script.obstacle() + "."));
@@ -225,7 +235,7 @@ final class BugReport {
                         + (isRace
                                 ? " It sends the two requests one after the other, and then at once, up to `ATTEMPTS` times."
                                 : "")
-                        + (run.isRace() || card.cause().faults().isEmpty()
+                        + (trail.isRace() || card.cause().faults().isEmpty()
                                 ? ""
                                 : " It injects no fault: cause the one above yourself."));
         paragraphs.add(Markdown.block("sh", script.lines()));

@@ -43,9 +43,14 @@ public final class JUnitReport {
     }
 
     public static String of(ReportedRun run) {
+        return of(run, TextReport.of(run));
+    }
+
+    /// @param text the [TextReport] of the run
+    static String of(ReportedRun run, String text) {
         String name = run.facts().map(facts -> "ordeal." + facts.workload()).orElse("ordeal");
         String properties = run.facts().map(JUnitReport::listProperties).orElse("");
-        String suite = suite(name, properties, run.history(), run.judgement(), run.text());
+        String suite = suite(name, properties, run.history(), run.judgement(), text);
         return DECLARATION + suite + "\n";
     }
 

@@ -1,5 +1,7 @@
 package dev.ordeal.results.report.files;
 
+import dev.ordeal.results.report.summary.Story;
+import dev.ordeal.results.report.text.TextReport;
 import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.results.page.RawFiles;
 import dev.ordeal.results.record.RecordException;
@@ -17,7 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /// Writes all reports of a run into its folder: `verdict.json`, `junit.xml`, `report.html`, `summary.json` and, for a violation,
-/// `story.txt`, `finding.md` and `finding.json`. It replaces earlier ones. [TextReport][dev.ordeal.results.report.text.TextReport] makes the text for the terminal.
+/// `story.txt`, `finding.md` and `finding.json`. It replaces earlier ones. [TextReport] makes the text for the terminal.
 public final class Reports {
     private Reports() {}
 
@@ -44,12 +46,14 @@ public final class Reports {
             VerdictJson.write(file, run.judgement());
             StrikeReport.of(run.history()).write(directory);
             file = directory.junit();
-            Files.writeString(file, JUnitReport.of(run));
+            String text = TextReport.of(run);
+            Files.writeString(file, JUnitReport.of(run, text));
             file = directory.story();
-            if (run.story().isEmpty()) {
+            List<String> story = Story.linesOf(run);
+            if (story.isEmpty()) {
                 Files.deleteIfExists(file);
             } else {
-                Files.write(file, run.story());
+                Files.write(file, story);
             }
             file = directory.bugReport();
             FindingCard card = FindingCard.of(run).orElse(null);
@@ -63,7 +67,7 @@ public final class Reports {
             }
             RawFiles.mark(directory.nodes());
             file = directory.report();
-            Files.writeString(file, HtmlReport.in(directory, run, guidance));
+            Files.writeString(file, HtmlReport.in(directory, run, text, guidance));
             // Last, because a run with a summary has a report.
             file = directory.summary();
             RunSummary.of(facts, run, directory.expected()).write(directory);

@@ -23,10 +23,10 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.StoredJson;
-import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.Findings;
-import dev.ordeal.results.report.summary.Figures;
+import dev.ordeal.results.report.data.Figures;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -145,7 +145,7 @@ public record RunSummary(
     }
 
     private static Map<String, String> describeDisturbances(ReportedRun run) {
-        return run.disturbances.stream()
+        return run.data().disturbances.stream()
                 .collect(
                         Collectors.toMap(
                                 disturbance -> disturbance.kind().words(),
@@ -279,8 +279,8 @@ public record RunSummary(
 
     private static Measured measured(ReportedRun run, Map<String, Boolean> expected) {
         History history = run.history();
-        Timeline timeline = run.timeline;
-        Figures.Row all = run.figures.all();
+        Timeline timeline = run.data().timeline;
+        Figures.Row all = run.data().figures.all();
 
         Map<String, Long> effective = new TreeMap<>();
         for (Timeline.Strike strike : timeline.strikes()) {
@@ -322,12 +322,12 @@ public record RunSummary(
     private static @Nullable Long leaderless(ReportedRun run, Timeline.Phase load) {
         // When a leadership began and ended.
         Map<Long, Long> led = new TreeMap<>();
-        run.lives.stream()
+        run.data().lives.stream()
                 .flatMap(node -> node.spans().stream())
                 .filter(span -> span.role().equals(NodeEvent.Role.LEADER))
                 .forEach(span -> led.merge(span.fromNanos(), span.toNanos(), Math::max));
         if (led.isEmpty()) {
-            List<Timeline.Leader> seen = run.timeline.leaders();
+            List<Timeline.Leader> seen = run.data().timeline.leaders();
             // Records that say when no node led begin without a leader.
             if (seen.isEmpty() || seen.getFirst().leader() != null) {
                 return null;

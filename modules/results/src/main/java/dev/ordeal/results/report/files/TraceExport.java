@@ -9,7 +9,7 @@ import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.RunFacts;
-import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.html.HtmlReport;
@@ -55,8 +55,8 @@ public final class TraceExport {
             trace.object(
                     "otherData", "run", heading, "command", facts.command(), "verdict", sentence);
             json.writeArrayFieldStart("traceEvents");
-            trace.faults(run.timeline.strikes());
-            trace.nodes(run.lives);
+            trace.faults(run.data().timeline.strikes());
+            trace.nodes(run.data().lives);
             trace.operations(Lanes.of(history, facts.clients()), history);
             trace.violations(run);
             json.writeEndArray();
@@ -117,7 +117,7 @@ public final class TraceExport {
             for (Evidence piece : Findings.evidence(finding)) {
                 begin("i", CLIENTS, 0, "violated: " + finding.check());
                 json.writeStringField("s", "g");
-                micros("ts", run.visible(piece));
+                micros("ts", run.data().visible(piece));
                 end("sentence", piece.sentence());
             }
         }

@@ -1,5 +1,6 @@
 package dev.ordeal.results.report.findings;
 
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
@@ -11,7 +12,6 @@ import dev.ordeal.checker.diagnosis.Diagnosis;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.results.record.TriageNotes;
-import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.util.Comparator;
 import java.util.List;
@@ -40,7 +40,7 @@ public final class ChosenViolation {
     private final List<Operation> operationsOfEntries;
 
     /// @param judgement a violated one
-    public ChosenViolation(ReportedRun run, Judgement judgement) {
+    public ChosenViolation(RunData run, Judgement judgement) {
         finding = judgement.violated().getFirst();
         Evidence evidence = evidence();
         atNanos = run.visible(evidence);
@@ -61,7 +61,7 @@ public final class ChosenViolation {
     }
 
     /// When the damage was done at the latest. A fault that began later has nothing to do with it.
-    public long damagedNanos(ReportedRun run) {
+    public long damagedNanos(RunData run) {
         if (evidence().symptom().equals(Diagnosis.TWO_HOLDERS)) {
             // The release in the evidence only proves that the first holder still had the lock.
             return operations.stream()

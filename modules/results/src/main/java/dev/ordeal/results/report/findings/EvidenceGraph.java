@@ -7,7 +7,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.Folders;
-import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.words.Descriptions;
 import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;

@@ -9,7 +9,7 @@ import dev.ordeal.checker.Titles;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.linear.Plural;
-import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.words.Descriptions;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;

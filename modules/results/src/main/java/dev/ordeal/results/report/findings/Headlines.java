@@ -1,5 +1,7 @@
 package dev.ordeal.results.report.findings;
 
+import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
@@ -8,8 +10,6 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.results.night.Signature;
-import dev.ordeal.results.report.CommonError;
-import dev.ordeal.results.report.ReportedRun;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /// Improves the sentences of a judgement with what the judge does not read: messages and logs. Verdicts and the kinds of evidence stay,
 /// because the id of a bug must not depend on whether its run was recorded. Doing it twice changes nothing more.
-public record Headlines(ReportedRun run) {
+public record Headlines(RunData run) {
     private static final String STALE = Signature.STALE_READ;
     private static final String LOST = Signature.LOST_WRITE;
     private static final String FAILED_WITH = " failed with ";
@@ -106,7 +106,7 @@ public record Headlines(ReportedRun run) {
                                 .orElse("");
                 improved =
                         improved.replace(
-                                quote + error, quote + CommonError.withoutMarkup(error) + logged);
+                                quote + error, quote + Descriptions.withoutMarkup(error) + logged);
             }
         }
         return improved;

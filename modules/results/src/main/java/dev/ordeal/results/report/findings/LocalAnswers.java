@@ -1,7 +1,8 @@
 package dev.ordeal.results.report.findings;
 
-import static dev.ordeal.results.report.Descriptions.named;
-import static dev.ordeal.results.report.Descriptions.span;
+import dev.ordeal.results.report.data.RunData;
+import static dev.ordeal.results.report.words.Descriptions.named;
+import static dev.ordeal.results.report.words.Descriptions.span;
 
 import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeStreams;
@@ -11,7 +12,6 @@ import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RecordedMessage;
 import dev.ordeal.results.record.RelevantLogLines;
 import dev.ordeal.results.record.RunFacts;
-import dev.ordeal.results.report.ReportedRun;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds operations that a node of a cluster answered without hearing from any other node.
-public record LocalAnswers(ReportedRun run) {
+public record LocalAnswers(RunData run) {
     private static final int MAX_QUOTE = 120;
     private static final Pattern REDIRECT = Pattern.compile("(HTTP/1\\.[01] )?30[12378] ");
 

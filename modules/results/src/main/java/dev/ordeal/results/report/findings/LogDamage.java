@@ -1,10 +1,10 @@
 package dev.ordeal.results.report.findings;
 
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.results.record.RecordedDisks.DiskCall;
-import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.timeline.Timeline;
 import dev.ordeal.results.report.timeline.TriggerEvent;
 import java.util.Comparator;
@@ -29,7 +29,7 @@ public final class LogDamage {
         NONE
     }
 
-    private final ReportedRun run;
+    private final RunData run;
 
     /// Empty unless the violation is a divergence.
     private final Set<String> nodes;
@@ -37,7 +37,7 @@ public final class LogDamage {
     /// When a client first asked for one of the diverging entries. Earlier faults cannot have hit that entry.
     private final long writtenNanos;
 
-    public LogDamage(ReportedRun run, ChosenViolation violation) {
+    public LogDamage(RunData run, ChosenViolation violation) {
         this.run = run;
         this.nodes =
                 Divergence.RULES.contains(violation.evidence().rule())

@@ -1,15 +1,15 @@
 package dev.ordeal.results.report.findings;
 
-import static dev.ordeal.results.report.Descriptions.cut;
-import static dev.ordeal.results.report.Descriptions.named;
-import static dev.ordeal.results.report.Descriptions.span;
+import dev.ordeal.results.report.data.RunData;
+import static dev.ordeal.results.report.words.Descriptions.cut;
+import static dev.ordeal.results.report.words.Descriptions.named;
+import static dev.ordeal.results.report.words.Descriptions.span;
 
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.results.record.PowerLoss;
 import dev.ordeal.results.record.RecordedDisks;
 import dev.ordeal.results.record.RecordedLogs;
-import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.util.Comparator;
 import java.util.List;
@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// What the power failures of a run destroyed.
-public record PowerFailures(ReportedRun run) {
+public record PowerFailures(RunData run) {
     private static final int MAX_TEXT = 200;
 
     private Stream<RecordedLogs.Line> between(long fromNanos, long toNanos) {

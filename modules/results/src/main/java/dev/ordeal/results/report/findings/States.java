@@ -9,7 +9,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.model.Call;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
-import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;

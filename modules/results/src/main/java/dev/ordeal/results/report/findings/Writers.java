@@ -1,13 +1,13 @@
 package dev.ordeal.results.report.findings;
 
-import static dev.ordeal.results.report.Descriptions.value;
+import static dev.ordeal.results.report.words.Descriptions.value;
 
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
-import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

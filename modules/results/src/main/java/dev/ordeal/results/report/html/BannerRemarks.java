@@ -6,8 +6,8 @@ import static java.util.stream.Collectors.joining;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.RunFacts;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.Lists;
+import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.report.words.Lists;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.timeline.Disturbance;
@@ -31,7 +31,7 @@ final class BannerRemarks {
                 .ifPresent(lines::add);
         for (Disturbance.Kind kind : Disturbance.Kind.values()) {
             List<Disturbance> ofKind =
-                    run.disturbances.stream().filter(each -> each.kind() == kind).toList();
+                    run.data().disturbances.stream().filter(each -> each.kind() == kind).toList();
             if (!ofKind.isEmpty()) {
                 lines.add(describe(ofKind));
             }
@@ -40,7 +40,7 @@ final class BannerRemarks {
                 .map(HtmlPage::escape)
                 // An incident or an overload is a bound of a valid run too.
                 .filter(limit ->
-                        run.disturbances.stream()
+                        run.data().disturbances.stream()
                                 .noneMatch(each -> limit.endsWith(escape(each.sentence()))))
                 .forEach(lines::add);
         return lines.isEmpty()

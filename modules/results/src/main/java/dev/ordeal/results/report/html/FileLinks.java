@@ -16,10 +16,10 @@ final class FileLinks {
 
     static String html(ReportedRun run, RunDirectory directory) {
         List<String> links = new ArrayList<>();
-        if (run.hasEvents()) {
+        if (run.data().hasEvents()) {
             links.add(link("#kinds=operation,fault", "History"));
             // The logs of simulated nodes are their messages.
-            String logs = run.logLines().lines().isEmpty() ? "message" : "log";
+            String logs = run.data().logLines().lines().isEmpty() ? "message" : "log";
             links.add(link("#kinds=" + logs + ",fault,node", "Logs"));
         }
         links.add(link("#facts", "The run"));

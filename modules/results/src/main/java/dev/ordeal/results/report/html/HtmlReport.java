@@ -1,5 +1,6 @@
 package dev.ordeal.results.report.html;
 
+import dev.ordeal.results.report.text.TextReport;
 import static dev.ordeal.results.page.HtmlPage.escape;
 
 import dev.ordeal.checker.Judgement;
@@ -11,7 +12,7 @@ import dev.ordeal.results.page.Breadcrumbs;
 import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
-import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.Guidance;
 import dev.ordeal.results.report.ReportSection;
 import dev.ordeal.results.report.ReportedRun;
@@ -52,7 +53,7 @@ public final class HtmlReport {
 
     /// The same with the commands and notes of the terminal.
     public static String of(ReportedRun run, Guidance guidance) {
-        return page(run, guidance, new Place(null, "", ""));
+        return page(run, TextReport.of(run), guidance, new Place(null, "", ""));
     }
 
     /// The page of a history without a run.
@@ -60,14 +61,17 @@ public final class HtmlReport {
     /// @param source the file or folder from which it was read; null if there is none
     public static String ofHistory(@Nullable Path source, History history, Judgement judgement) {
         ReportedRun run = new ReportedRun(null, history, List.of(), judgement);
-        return page(run, Guidance.NONE, new Place(source, "", ""));
+        return page(run, TextReport.of(run), Guidance.NONE, new Place(source, "", ""));
     }
 
     /// The page for the directory of the run, with links to the files that are there.
-    public static String in(RunDirectory directory, ReportedRun run, Guidance guidance) {
+    ///
+    /// @param text the [TextReport] of the run
+    public static String in(
+            RunDirectory directory, ReportedRun run, String text, Guidance guidance) {
         String crumbs =
                 directory.results().isPresent() ? Breadcrumbs.of(directory.report()).html() : "";
-        return page(run, guidance, new Place(null, crumbs, FileLinks.html(run, directory)));
+        return page(run, text, guidance, new Place(null, crumbs, FileLinks.html(run, directory)));
     }
 
     /// Where a page belongs.
@@ -76,10 +80,10 @@ public final class HtmlReport {
     /// @param crumbs the HTML of the links to the pages above it, as `files` is that of the links to its files
     private record Place(@Nullable Path source, String crumbs, String files) {}
 
-    private static String page(ReportedRun run, Guidance guidance, Place place) {
+    private static String page(ReportedRun run, String text, Guidance guidance, Place place) {
         List<ReportSection> sections = new ArrayList<>();
         Map<String, Object> data = new LinkedHashMap<>();
-        for (ReportSection section : ReportSections.all()) {
+        for (ReportSection section : ReportSections.all(text)) {
             Optional<?> shown = section.data(run);
             shown.ifPresent(any -> sections.add(section));
             if (shown.isPresent() && data.put(section.name(), shown.get()) != null) {
@@ -91,7 +95,7 @@ public final class HtmlReport {
         String source = Objects.toString(place.source, "").replaceFirst("^-$", "standard input");
         String system = run.facts().map(RunFacts::system).orElse(source);
         String name =
-                run.isApplication() || !source.isEmpty()
+                run.data().isApplication() || !source.isEmpty()
                         ? system
                         : run.facts().map(RunFacts::workload).orElse("history");
         String size = Plural.of(run.history().size(), "operation");
@@ -115,7 +119,7 @@ public final class HtmlReport {
                                 "WORD", verdict.label(),
                                 "SYSTEM", escape(system),
                                 "SENTENCE", escape(FindingCard.sentence(run)),
-                                "TEXT", escape(run.text()),
+                                "TEXT", escape(text),
                                 "SECTIONS", elements(sections)));
         PageData.Content content = PageData.of(run, guidance, data);
         parts.putAll(
@@ -133,7 +137,7 @@ public final class HtmlReport {
 
     /// The episodes of an application, and its waits for late work, take longer than its plan says.
     private static String duration(ReportedRun run, RunFacts facts) {
-        return run.isApplication()
+        return run.data().isApplication()
                 ? Descriptions.span(run.history().endNanos())
                 : Descriptions.chosen(facts.timeNanos());
     }

@@ -12,16 +12,16 @@ import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.RunFacts;
-import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.Guidance;
-import dev.ordeal.results.report.Lists;
+import dev.ordeal.results.report.words.Lists;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.EvidenceGraph;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.findings.LongestOrder;
 import dev.ordeal.results.report.findings.States;
 import dev.ordeal.results.report.requests.RowTable;
-import dev.ordeal.results.report.summary.Figures;
+import dev.ordeal.results.report.data.Figures;
 import dev.ordeal.results.report.summary.FindingCard;
 import dev.ordeal.results.report.timeline.CoveredStrikes;
 import dev.ordeal.results.report.timeline.Lanes;
@@ -156,12 +156,13 @@ final class PageData {
         long begin =
                 history.size() == 0
                         ? 0
-                        : Math.min(run.timeline.load().fromNanos(), history.invokedNanos(0));
+                        : Math.min(run.data().timeline.load().fromNanos(), history.invokedNanos(0));
         boolean startMatters =
-                run.timeline.strikes().stream().anyMatch(strike -> strike.fromNanos() < begin)
-                        || run.timeline.failures().stream()
+                run.data().timeline.strikes().stream()
+                                .anyMatch(strike -> strike.fromNanos() < begin)
+                        || run.data().timeline.failures().stream()
                                 .anyMatch(failure -> failure.atNanos() < begin)
-                        || run.disturbances.stream()
+                        || run.data().disturbances.stream()
                                 .anyMatch(disturbance -> disturbance.fromNanos() < begin);
         return startMatters ? 0 : Math.max(0, begin);
     }
@@ -172,20 +173,20 @@ final class PageData {
         BitSet chosen = chosen(run.judgement());
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("timed", history.timed());
-        json.put("lateLogs", run.hasLateLogs());
+        json.put("lateLogs", run.data().hasLateLogs());
         json.put("beginNanos", beginNanos());
         json.put("endNanos", history.endNanos());
         json.put("notes", notes());
         json.put("nextSteps", guidance.nextSteps());
-        json.put("disturbances", run.disturbances);
-        json.put("totals", totals(run.figures.all()));
+        json.put("disturbances", run.data().disturbances);
+        json.put("totals", totals(run.data().figures.all()));
         json.put("findings", run.judgement().findings().stream().map(this::shown).toList());
         json.put("lanes", lanes.labels());
         operations(json, chosen, chosen);
         json.put("density", chosen.cardinality() < history.size() ? density() : null);
-        json.put("strikes", run.timeline.strikes());
-        json.put("coveredStrikes", CoveredStrikes.findIds(run.timeline.struck()));
-        json.put("steps", run.figures.steps());
+        json.put("strikes", run.data().timeline.strikes());
+        json.put("coveredStrikes", CoveredStrikes.findIds(run.data().timeline.struck()));
+        json.put("steps", run.data().figures.steps());
         json.put("strings", strings.keySet());
         List<Section> named = new ArrayList<>();
         sections.forEach((name, data) -> named.add(new Section(name, data)));
@@ -238,7 +239,7 @@ final class PageData {
         shown.put("title", Findings.title(finding, piece));
         // The first screen has the rows of the first piece.
         boolean hasTable =
-                run.cause().isPresent()
+                run.explanation().isPresent()
                         && piece.equals(FindingCard.evidence(run))
                         && RowTable.of(piece).isPresent();
         shown.put("sentence", hasTable ? FindingCard.sentence(finding, piece) : piece.sentence());
@@ -255,7 +256,9 @@ final class PageData {
         shown.put("facts", Lists.first(piece.nodeFacts(), MAX_FACTS));
         shown.put(
                 "factTimes",
-                Lists.first(piece.nodeFacts(), MAX_FACTS).stream().map(run::timeOf).toList());
+                Lists.first(piece.nodeFacts(), MAX_FACTS).stream()
+                        .map(run.data()::timeOf)
+                        .toList());
         shown.put("unknownOutcomes", unknown.stream().map(UnknownOutcome::sentence).toList());
         shown.put("factsLeftOut", Math.max(0, piece.nodeFacts().size() - MAX_FACTS));
         return shown;
@@ -286,7 +289,7 @@ final class PageData {
                             i - indexBefore,
                             history.invocationLine(i) - lineBefore,
                             lanes.of(history.processId(i)),
-                            string(run.caller(o.process())),
+                            string(run.data().caller(o.process())),
                             Descriptions.what(o),
                             history.keyId(i),
                             string(o.node()),

@@ -1,5 +1,6 @@
 package dev.ordeal.results.report.html;
 
+import dev.ordeal.results.report.cause.Explanation;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.KeyResult;
@@ -8,7 +9,7 @@ import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.Inevitability;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.StoredJson;
-import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.ReportSection;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.advice.UncheckedErrors;
@@ -17,11 +18,11 @@ import dev.ordeal.results.report.findings.MistakeTable;
 import dev.ordeal.results.report.nodes.LogComparison;
 import dev.ordeal.results.report.nodes.LogExcerpt;
 import dev.ordeal.results.report.nodes.NodeStates;
-import dev.ordeal.results.report.nodes.TimelineRows;
+import dev.ordeal.results.report.rows.TimelineRows;
 import dev.ordeal.results.report.requests.RequestLanes;
 import dev.ordeal.results.report.requests.RowTable;
 import dev.ordeal.results.report.requests.SerialColumns;
-import dev.ordeal.results.report.summary.Cause;
+import dev.ordeal.results.report.cause.Cause;
 import dev.ordeal.results.report.summary.StatusCounts;
 import dev.ordeal.results.report.timeline.ClockOffset;
 import dev.ordeal.results.report.timeline.RoleLanes;
@@ -51,17 +52,25 @@ final class ReportSections {
                             "The requests, call by call",
                             false,
                             run -> run.requestLanes().map(RequestLanes::page)),
-                    new Ours("serial", SerialColumns.HEADING, false, SerialColumns::page),
+                    new Ours(
+                            "serial",
+                            SerialColumns.HEADING,
+                            false,
+                            run -> SerialColumns.page(run.judgement())),
                     new Ours("logs", LogComparison.HEADING, false, ReportSections::logs),
                     new Ours("evidence", "The evidence", false, ReportSections::evidence),
-                    new Ours("node-lines", LogExcerpt.HEADING, false, ReportedRun::nodeReport),
+                    new Ours(
+                            "node-lines",
+                            LogExcerpt.HEADING,
+                            false,
+                            run -> run.explanation().flatMap(Explanation::nodeReport)),
                     new Ours("faults", "Faults and leaders", true, ReportSections::faults),
                     new Ours(
                             "clocks",
                             "Clock offsets",
                             true,
                             run ->
-                                    Optional.of(ClockOffset.allOf(run.timeline))
+                                    Optional.of(ClockOffset.allOf(run.data().timeline))
                                             .filter(offsets -> !offsets.isEmpty())),
                     load("operations", "Operations of each client"),
                     new Ours(
@@ -91,13 +100,17 @@ final class ReportSections {
                             false,
                             run ->
                                     run.facts()
-                                            .map(facts -> spec(facts, run.commandForProcesses()))),
-                    new Ours("text", "As text", false, run -> Optional.of(run.text())));
+                                            .map(facts ->
+                                                    spec(
+                                                            facts,
+                                                            run.data().commandForProcesses()))));
 
     private ReportSections() {}
 
-    static List<ReportSection> all() {
+    /// @param text the report as text, which the last of our sections shows
+    static List<ReportSection> all(String text) {
         List<ReportSection> all = new ArrayList<>(OURS);
+        all.add(new Ours("text", "As text", false, run -> Optional.of(text)));
         ServiceLoader.load(ReportSection.class).forEach(all::add);
         return all;
     }
@@ -123,18 +136,21 @@ final class ReportSections {
     private record CauseWithRows(Cause cause, @Nullable RowTable rows, boolean hasRoom) {}
 
     private static Optional<?> cause(ReportedRun run) {
-        return run.cause()
-                .map(cause ->
+        return run.explanation()
+                .map(explained ->
                         new CauseWithRows(
-                                cause,
-                                RowTable.of(run).orElse(null),
+                                explained.cause(),
+                                explained.offendingRows().orElse(null),
                                 run.requestLanes().map(RequestLanes::isShort).orElse(true)));
     }
 
     private record Logs(LogComparison table, boolean isChosen) {}
 
     private static Optional<?> logs(ReportedRun run) {
-        return run.logComparison().map(table -> new Logs(table, run.chosenLogs().isPresent()));
+        boolean isChosen = run.explanation().flatMap(Explanation::chosenLogs).isPresent();
+        return run.explanation()
+                .flatMap(Explanation::logComparison)
+                .map(table -> new Logs(table, isChosen));
     }
 
     /// The places of the findings that have evidence to show.
@@ -162,14 +178,16 @@ final class ReportSections {
     private static Optional<?> inevitability(ReportedRun run) {
         return run.violation()
                 .map(violation ->
-                        run.inevitability()
+                        run.data()
+                                .directory()
+                                .flatMap(Inevitability::read)
                                 .map(found ->
                                         new Branches(
                                                 found.sentence(), found.moments(), found.events()))
                                 .orElseGet(() ->
                                         new Branches(
                                                 "This was not measured: "
-                                                        + run.triage().whyNotBranched(),
+                                                        + run.data().triage().whyNotBranched(),
                                                 List.of(),
                                                 List.of())));
     }
@@ -213,14 +231,15 @@ final class ReportSections {
 
     /// The operations are already in the page, because the evidence shows them too.
     private static Optional<?> load(ReportedRun run) {
-        return run.hasEvents() ? Optional.of("") : Optional.empty();
+        return run.data().hasEvents() ? Optional.of("") : Optional.empty();
     }
 
     private static Optional<?> faults(ReportedRun run) {
-        Timeline it = run.timeline;
+        Timeline it = run.data().timeline;
         Map<String, Object> shown =
-                new TreeMap<>(Map.of("nodes", RoleLanes.of(run.lives, it), "phases", it.phases()));
-        if (run.lives.isEmpty()) {
+                new TreeMap<>(
+                        Map.of("nodes", RoleLanes.of(run.data().lives, it), "phases", it.phases()));
+        if (run.data().lives.isEmpty()) {
             List<Timeline.Leader> seen = it.leaders().isEmpty() ? loggedLeaders(run) : it.leaders();
             shown.put("leaders", RoleLanes.ofSightings(seen, it));
         }
@@ -233,7 +252,7 @@ final class ReportSections {
     }
 
     private static List<Timeline.Leader> loggedLeaders(ReportedRun run) {
-        return new NodeStates(run)
+        return new NodeStates(run.data())
                 .elections().stream()
                         .map(election ->
                                 new Timeline.Leader(

@@ -1,5 +1,6 @@
 package dev.ordeal.results.report.nodes;
 
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.NodeFact;
@@ -11,8 +12,7 @@ import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RecordedMessage;
 import dev.ordeal.results.record.RelevantLogLines;
 import dev.ordeal.results.record.Secrets;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.findings.Access;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.nodes.LogExcerpt.Kind;
@@ -57,7 +57,7 @@ final class ExcerptChoice {
 
     private static final Pattern NUMBER = Pattern.compile("\\d[\\w.:-]*");
 
-    private final ReportedRun run;
+    private final RunData run;
     private final ChosenViolation violation;
     private final List<NodeMoment> moments;
     private final List<Operation> writes;
@@ -87,7 +87,7 @@ final class ExcerptChoice {
 
     /// @param writes those that the evidence is about, the latest first
     ExcerptChoice(
-            ReportedRun run,
+            RunData run,
             ChosenViolation violation,
             List<NodeMoment> moments,
             List<Operation> writes) {
@@ -454,8 +454,8 @@ final class ExcerptChoice {
     }
 
     private static Item item(RecordedMessage message) {
-        String trouble = TimelineRows.trouble(message);
-        String text = Descriptions.cut(TimelineRows.text(message), MAX_MESSAGE);
+        String trouble = MessageTexts.trouble(message);
+        String text = Descriptions.cut(MessageTexts.text(message), MAX_MESSAGE);
         return new Item(
                 message.sentNanos(),
                 -1,

@@ -3,7 +3,7 @@ package dev.ordeal.results.report.nodes;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RecordedMessage;
 import dev.ordeal.results.record.RecordedMessages;
-import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.findings.Access;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import java.util.Comparator;
@@ -75,7 +75,7 @@ public record LateArrival(RecordedMessage message, int overtakers, List<Recorded
     }
 
     /// The late messages and their examples.
-    static List<RecordedMessage> messagesOf(List<LateArrival> arrivals) {
+    public static List<RecordedMessage> messagesOf(List<LateArrival> arrivals) {
         return arrivals.stream()
                 .flatMap(arrival ->
                         Stream.concat(Stream.of(arrival.message), arrival.examples.stream()))
@@ -83,7 +83,7 @@ public record LateArrival(RecordedMessage message, int overtakers, List<Recorded
     }
 
     /// `overtakes the message of 0.9010 s`; empty if it is no example.
-    static String remarkOn(RecordedMessage other, List<LateArrival> arrivals) {
+    public static String remarkOn(RecordedMessage other, List<LateArrival> arrivals) {
         List<String> times =
                 arrivals.stream()
                         .filter(arrival -> arrival.examples.contains(other))

@@ -1,5 +1,7 @@
 package dev.ordeal.results.report.nodes;
 
+import dev.ordeal.results.report.data.RunData;
+import dev.ordeal.checker.Judgement;
 import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.checker.Finding;
@@ -11,9 +13,8 @@ import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.Secrets;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.ReportedRun;
-import dev.ordeal.results.report.TextTable;
+import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.report.words.TextTable;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -56,8 +57,9 @@ public record LogComparison(String caption, List<String> heads, List<Row> rows) 
     }
 
     /// Empty unless the check `commit` is violated, and either is the chosen violation or has found logs that differ.
-    public static Optional<LogComparison> of(ReportedRun run, ChosenViolation chosen) {
-        if (run.judgement().violated().stream().noneMatch(Finding::isAboutCommits)) {
+    public static Optional<LogComparison> of(
+            RunData run, Judgement judgement, ChosenViolation chosen) {
+        if (judgement.violated().stream().noneMatch(Finding::isAboutCommits)) {
             return Optional.empty();
         }
         List<NodeStreams> nodes = run.nodesOrLogged();
@@ -81,7 +83,7 @@ public record LogComparison(String caption, List<String> heads, List<Row> rows) 
 
     /// A write that no node applied has no index. It would have followed the last entry that was applied before its call.
     private static Optional<Long> indexOf(
-            ReportedRun run, List<NodeStreams> nodes, ChosenViolation chosen) {
+            RunData run, List<NodeStreams> nodes, ChosenViolation chosen) {
         long named =
                 chosen.nodeFacts.stream()
                         .mapToLong(NodeFact::index)
@@ -134,7 +136,7 @@ public record LogComparison(String caption, List<String> heads, List<Row> rows) 
     ///
     /// @param showsStates whether the entries alone would not show the difference
     private record Window(
-            ReportedRun run,
+            RunData run,
             List<NodeStreams> nodes,
             long firstIndex,
             Set<Long> named,

@@ -1,8 +1,8 @@
 package dev.ordeal.results.report.nodes;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.TextTable;
+import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.report.words.TextTable;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;

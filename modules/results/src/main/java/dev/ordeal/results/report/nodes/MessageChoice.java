@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Chooses the few messages that tell most about a violation. It knows no protocol: a message belongs to an operation if it was sent
 /// meanwhile, and all the more if its text has the operation's key and value. A request and its answer are chosen together.
-final class MessageChoice {
+public final class MessageChoice {
     /// So many messages of one kind are chosen on each link, because nodes repeat themselves.
     private static final int PER_LINK = 2;
 
@@ -36,7 +36,8 @@ final class MessageChoice {
     private final SortedSet<Integer> chosen = new TreeSet<>();
 
     /// @param timeoutNanos how long clients wait for a response
-    MessageChoice(List<RecordedMessage> messages, Set<String> nodes, long timeoutNanos, int most) {
+    public MessageChoice(
+            List<RecordedMessage> messages, Set<String> nodes, long timeoutNanos, int most) {
         this.messages = messages;
         this.nodes = nodes;
         this.timeoutNanos = timeoutNanos;
@@ -46,7 +47,7 @@ final class MessageChoice {
     /// The messages, in the order in which they were sent. Call it once.
     ///
     /// @param late their messages are chosen first
-    List<RecordedMessage> around(ChosenViolation violation, List<LateArrival> late) {
+    public List<RecordedMessage> around(ChosenViolation violation, List<LateArrival> late) {
         LateArrival.messagesOf(late).forEach(message -> chosen.add(messages.indexOf(message)));
         List<Operation> operations = violation.withWriters();
         if (operations.isEmpty()) {

@@ -1,7 +1,8 @@
 package dev.ordeal.results.report.nodes;
 
-import static dev.ordeal.results.report.Descriptions.count;
-import static dev.ordeal.results.report.Descriptions.cut;
+import dev.ordeal.results.report.data.RunData;
+import static dev.ordeal.results.report.words.Descriptions.count;
+import static dev.ordeal.results.report.words.Descriptions.cut;
 
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
@@ -9,9 +10,8 @@ import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RecordedMessage;
 import dev.ordeal.results.record.RecordedMessages;
 import dev.ordeal.results.record.RunFacts;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.Lists;
-import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.report.words.Lists;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.util.ArrayList;
@@ -60,8 +60,8 @@ public record MessageDiagram(
     /// Empty if the record has no messages of that time.
     ///
     /// @param most about so many messages are shown
-    public static Optional<MessageDiagram> of(
-            RunFacts facts, ReportedRun run, ChosenViolation violation, int most) {
+    public static Optional<MessageDiagram> of(RunData run, ChosenViolation violation, int most) {
+        RunFacts facts = run.facts().orElseThrow();
         RecordedMessages recorded = run.messages();
         Set<String> nodes = nodes(recorded);
         List<LateArrival> late = LateArrival.before(violation, recorded);
@@ -88,7 +88,7 @@ public record MessageDiagram(
                 "%s→%s: %s".formatted(message.from(), message.to(), late.sentence()));
     }
 
-    static Set<String> nodes(RecordedMessages recorded) {
+    public static Set<String> nodes(RecordedMessages recorded) {
         return recorded.all().stream()
                 .flatMap(message -> Stream.of(message.from(), message.to()))
                 .distinct()
@@ -165,8 +165,7 @@ public record MessageDiagram(
     }
 
     /// The operations of the evidence, and the faults and failures between two times.
-    private static List<Mark> marks(
-            ReportedRun run, ChosenViolation violation, long from, long to) {
+    private static List<Mark> marks(RunData run, ChosenViolation violation, long from, long to) {
         List<Mark> marks = new ArrayList<>();
         for (Timeline.Strike strike : run.timeline.strikes()) {
             if (strike.skipped() == null) {

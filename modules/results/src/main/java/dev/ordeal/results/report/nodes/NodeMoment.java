@@ -1,7 +1,7 @@
 package dev.ordeal.results.report.nodes;
 
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.commit.NodeFact;
-import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ public record NodeMoment(
     }
 
     /// The moments of the evidence in the order of time, with one for each node that its sentence names. Two leaders come with their voters.
-    public static List<NodeMoment> allOf(ReportedRun run, ChosenViolation violation) {
+    public static List<NodeMoment> allOf(RunData run, ChosenViolation violation) {
         List<NodeMoment> moments = new ArrayList<>();
         for (int index : violation.named.operations(MAX_OPERATIONS)) {
             String node = run.history().node(index);
@@ -62,7 +62,7 @@ public record NodeMoment(
     }
 
     /// A moment for each further node that led at one of these. A follower may only have passed on that leader's answer.
-    public static List<NodeMoment> ofLeaders(ReportedRun run, List<NodeMoment> moments) {
+    public static List<NodeMoment> ofLeaders(RunData run, List<NodeMoment> moments) {
         Map<String, NodeMoment> leaders = new TreeMap<>();
         for (NodeMoment moment : moments) {
             for (long nanos : List.of(moment.fromNanos, moment.toNanos)) {

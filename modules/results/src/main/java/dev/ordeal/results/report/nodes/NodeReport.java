@@ -1,13 +1,13 @@
 package dev.ordeal.results.report.nodes;
 
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.Lists;
-import dev.ordeal.results.report.ReportedRun;
-import dev.ordeal.results.report.TextTable;
+import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.report.words.Lists;
+import dev.ordeal.results.report.words.TextTable;
 import dev.ordeal.results.report.findings.Access;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import java.util.Comparator;
@@ -33,7 +33,7 @@ public record NodeReport(List<Row> states, List<String> entries, LogExcerpt exce
     record Row(String time, String node, String occasion, String state) {}
 
     /// Empty if the record says nothing about the nodes.
-    public static Optional<NodeReport> of(ReportedRun run, ChosenViolation violation) {
+    public static Optional<NodeReport> of(RunData run, ChosenViolation violation) {
         List<NodeMoment> moments = NodeMoment.allOf(run, violation);
         if (moments.isEmpty()) {
             moments =
@@ -65,7 +65,7 @@ public record NodeReport(List<Row> states, List<String> entries, LogExcerpt exce
                 : Optional.of(new NodeReport(states, entries, excerpt));
     }
 
-    private static Row row(ReportedRun run, NodeMoment moment) {
+    private static Row row(RunData run, NodeMoment moment) {
         NodeStates states = new NodeStates(run);
         String state =
                 states.at(moment.node(), moment.fromNanos())
@@ -78,7 +78,7 @@ public record NodeReport(List<Row> states, List<String> entries, LogExcerpt exce
                 Printable.line(state));
     }
 
-    private static Stream<String> places(ReportedRun run, Operation write) {
+    private static Stream<String> places(RunData run, Operation write) {
         if (run.entries.lacksAcknowledged(write)) {
             return Stream.of(
                     Descriptions.named(write)

@@ -1,10 +1,10 @@
 package dev.ordeal.results.report.nodes;
 
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeStreams;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.timeline.NodeTimelines;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Reconstructs the role, term and applied index of a node at any time. Its own records are complete. A log may not
 /// mention that a leader stepped down, and Ordeal asks for the leader only now and then, so the words name their source.
-public record NodeStates(ReportedRun run) {
+public record NodeStates(RunData run) {
     private static final Pattern STEPS_DOWN =
             Pattern.compile(
                     "(?i)\\b((entering|became|becomes?|becoming) (a )?follower|step(s|ped|ping) down|lost leadership)\\b");

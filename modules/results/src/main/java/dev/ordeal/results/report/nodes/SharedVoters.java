@@ -1,12 +1,12 @@
 package dev.ordeal.results.report.nodes;
 
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.commit.ElectionRules;
 import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.results.record.Mentions;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -35,14 +35,14 @@ public final class SharedVoters {
     /// @param line null if the node has recorded it in another way
     record Ballot(String voter, long atNanos, @Nullable String candidate, @Nullable String line) {}
 
-    private final ReportedRun run;
+    private final RunData run;
     private final long untilNanos;
     private final long term;
     private final List<NodeFact> elections;
     private final List<String> leaders;
     private final List<Ballot> ballots;
 
-    private SharedVoters(ReportedRun run, ChosenViolation violation, List<NodeFact> elections) {
+    private SharedVoters(RunData run, ChosenViolation violation, List<NodeFact> elections) {
         this.run = run;
         this.untilNanos = violation.atNanos;
         this.elections = elections;
@@ -52,7 +52,7 @@ public final class SharedVoters {
     }
 
     /// Empty unless the violation is a term with two leaders.
-    public static Optional<SharedVoters> of(ReportedRun run, ChosenViolation violation) {
+    public static Optional<SharedVoters> of(RunData run, ChosenViolation violation) {
         List<NodeFact> elections =
                 violation.nodeFacts.stream().filter(fact -> !fact.isLogLine()).toList();
         return violation.evidence().rule().equals(ElectionRules.ONE_LEADER) && elections.size() == 2

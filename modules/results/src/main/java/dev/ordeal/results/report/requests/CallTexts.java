@@ -3,8 +3,7 @@ package dev.ordeal.results.report.requests;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.BriefText;
 import dev.ordeal.results.record.RecordedExchange;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
 ///
 /// @param keyCalls those on which the page puts its emphasis. Of a wide row, it shows the columns that they set
 record CallTexts(
-        ReportedRun run, Damage damage, List<ServiceCall> keyCalls, List<Conflict> conflicts) {
+        Traffic traffic, Damage damage, List<ServiceCall> keyCalls, List<Conflict> conflicts) {
     private static final int MAX_REQUEST = 110;
     private static final int MAX_RESPONSE = 50;
 
@@ -174,7 +173,7 @@ record CallTexts(
 
     /// Empty for a disk call.
     String response(ServiceCall call) {
-        int max = run.isFromClient(call) ? MAX_RESPONSE_TO_CLIENT : MAX_RESPONSE;
+        int max = traffic.isFromClient(call) ? MAX_RESPONSE_TO_CLIENT : MAX_RESPONSE;
         if (call.reply() == null) {
             return call.decoded()
                     .map(exchange -> exchange.briefResponse(max))

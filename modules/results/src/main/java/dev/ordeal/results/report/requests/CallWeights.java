@@ -2,7 +2,6 @@ package dev.ordeal.results.report.requests;
 
 import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.record.RecordedLogs;
-import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.trace.Span;
 import java.util.Collections;
 import java.util.HashSet;
@@ -31,7 +30,7 @@ final class CallWeights {
         BOOKKEEPING
     }
 
-    private final ReportedRun run;
+    private final RequestTrail trail;
     private final Damage damage;
     private final List<ServiceCall> marked;
     private final Map<ServiceCall, Weight> weights = new LinkedHashMap<>();
@@ -41,13 +40,12 @@ final class CallWeights {
 
     /// @param marked the ends of the window, and the calls that were held back
     CallWeights(
-            ReportedRun run,
-            Damage damage,
+            RequestTrail trail,
             List<RequestLane> lanes,
             List<ServiceCall> marked,
             Conflicts conflicts) {
-        this.run = run;
-        this.damage = damage;
+        this.trail = trail;
+        this.damage = trail.damage();
         this.marked = marked;
         keyWrites = keyWrites(damage.writes(), marked);
         conflicting = conflicts.callsOf(conflicts.all);
@@ -134,8 +132,8 @@ final class CallWeights {
         if (call.isToDisk()) {
             return Weight.WRITE;
         }
-        if (run.isPassedOn(call)) {
-            return run.isFromClient(call) ? Weight.FRAME : Weight.BOOKKEEPING;
+        if (trail.traffic().isPassedOn(call)) {
+            return trail.traffic().isFromClient(call) ? Weight.FRAME : Weight.BOOKKEEPING;
         }
         // The second request of a race has the same statements as the first.
         boolean mirrorsMark =
@@ -151,7 +149,7 @@ final class CallWeights {
             return Weight.BOOKKEEPING;
         }
         if (damage.writes().isEmpty()
-                ? call.is(RecordedExchange::failed) || (!run.isRace() && isRepeated(call, lane))
+                ? call.is(RecordedExchange::failed) || (!trail.isRace() && isRepeated(call, lane))
                 : damage.touches().contains(call)) {
             return Weight.TOUCH;
         }
@@ -183,7 +181,7 @@ final class CallWeights {
 
     private boolean isOfJob(ServiceCall call) {
         Span span = call.span();
-        return span != null && run.traces().isOfJob(span);
+        return span != null && trail.run().traces().isOfJob(span);
     }
 
     private static boolean isRedis(ServiceCall call) {

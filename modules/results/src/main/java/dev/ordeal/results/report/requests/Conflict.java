@@ -1,11 +1,11 @@
 package dev.ordeal.results.report.requests;
 
-import static dev.ordeal.results.report.Descriptions.code;
+import static dev.ordeal.results.report.words.Descriptions.code;
 
 import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.RecordedExchange;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.Lists;
+import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.report.words.Lists;
 import dev.ordeal.results.report.requests.RowValues.Cell;
 import java.util.ArrayList;
 import java.util.List;

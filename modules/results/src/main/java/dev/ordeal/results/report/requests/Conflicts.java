@@ -1,9 +1,8 @@
 package dev.ordeal.results.report.requests;
 
-import static dev.ordeal.results.report.Descriptions.code;
+import static dev.ordeal.results.report.words.Descriptions.code;
 
 import dev.ordeal.results.record.RecordedExchange;
-import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.trace.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -22,7 +21,7 @@ public final class Conflicts {
 
     final List<Conflict> all = new ArrayList<>();
 
-    private final ReportedRun run;
+    private final RequestTrail trail;
 
     /// The lanes, or if their jobs race, each request and each job apart.
     private final List<RequestLane> actors = new ArrayList<>();
@@ -34,18 +33,18 @@ public final class Conflicts {
     private final List<String> damaged;
 
     /// @param marked the ends of the window, and the calls that were held back
-    Conflicts(ReportedRun run, List<RequestLane> lanes, List<ServiceCall> marked) {
-        this.run = run;
+    Conflicts(RequestTrail trail, List<RequestLane> lanes, List<ServiceCall> marked) {
+        this.trail = trail;
 
         this.marked = marked;
         damaged =
-                run.serialEpisode().stream()
+                trail.serialEpisode().stream()
                         .flatMap(episode -> episode.fieldNames().stream())
                         .map(RowValues::stem)
                         .toList();
-        if (run.serialEpisode().filter(SerialEpisode::racesJob).isPresent()) {
+        if (trail.serialEpisode().filter(SerialEpisode::racesJob).isPresent()) {
             lanes.forEach(this::addWithJobsApart);
-        } else if (lanes.size() == 2 && (run.isRace() || !marked.isEmpty())) {
+        } else if (lanes.size() == 2 && (trail.isRace() || !marked.isEmpty())) {
             actors.addAll(lanes);
         }
         for (RequestLane reader : actors) {
@@ -82,7 +81,7 @@ public final class Conflicts {
 
     private boolean isOfJob(ServiceCall call) {
         Span span = call.span();
-        return span != null && (call.operation() < 0 || run.traces().isOfJob(span));
+        return span != null && (call.operation() < 0 || trail.run().traces().isOfJob(span));
     }
 
     /// A job that begins when another actor has made its last call only follows it.
@@ -124,7 +123,7 @@ public final class Conflicts {
     }
 
     private Stream<ServiceCall> own(RequestLane lane) {
-        return lane.calls().stream().filter(call -> !run.isPassedOn(call));
+        return lane.calls().stream().filter(call -> !trail.traffic().isPassedOn(call));
     }
 
     /// The call with which a write takes effect, or is undone.
@@ -261,6 +260,6 @@ public final class Conflicts {
         }
         return call.operation() < 0
                 ? lane.name()
-                : code(run.history().f(call.operation())) + " (" + lane.name() + ")";
+                : code(trail.run().history().f(call.operation())) + " (" + lane.name() + ")";
     }
 }

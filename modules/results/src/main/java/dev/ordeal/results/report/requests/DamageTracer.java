@@ -1,5 +1,6 @@
 package dev.ordeal.results.report.requests;
 
+import dev.ordeal.results.report.data.RunData;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.history.Operation;
@@ -8,8 +9,7 @@ import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.RecordedExchange;
-import dev.ordeal.results.report.Lists;
-import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.words.Lists;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.util.ArrayList;
@@ -35,26 +35,39 @@ public final class DamageTracer {
             Pattern.compile(
                     "(?i)^[HZ]?(INCR|DECR)|^[LR]PUSH|^INSERT|\\$(inc|push|setOnInsert)|\\b(\\w++)[\"`]? ?= ?[^=,]{0,80}\\b\\3\\b[\"`]?(, 0\\))? ?[-+|]");
 
-    private final ReportedRun run;
+    private final RunData run;
+    private final Traffic traffic;
+    private final @Nullable SerialEpisode serialEpisode;
+    private final @Nullable FailureStreak failureStreak;
+    private final @Nullable Silence silence;
     private final ChosenViolation violation;
     private final List<ServiceCall> calls;
     private final Map<Integer, List<ServiceCall>> byOperation;
     private final long finalNanos;
 
-    public DamageTracer(ReportedRun run, ChosenViolation violation) {
-        this.run = run;
+    DamageTracer(
+            Traffic traffic,
+            ChosenViolation violation,
+            @Nullable SerialEpisode serialEpisode,
+            @Nullable FailureStreak failureStreak,
+            @Nullable Silence silence) {
+        this.run = traffic.run();
+        this.traffic = traffic;
+        this.serialEpisode = serialEpisode;
+        this.failureStreak = failureStreak;
+        this.silence = silence;
         this.violation = violation;
-        calls = run.calls();
+        calls = traffic.calls();
         finalNanos = run.history().enteredNanos(RunPhase.FINAL);
         byOperation = calls.stream().collect(Collectors.groupingBy(ServiceCall::operation));
     }
 
     public Damage trace() {
         Damage damage =
-                run.serialEpisode()
+                Optional.ofNullable(serialEpisode)
                         .map(episode ->
                                 touching(episode.pair(), episode.purpose().isRace(), List.of()))
-                        .or(() -> run.failureStreak().map(this::of))
+                        .or(() -> Optional.ofNullable(failureStreak).map(this::of))
                         .or(this::ofRows)
                         .or(this::ofOperations)
                         .or(this::ofTotal)
@@ -79,20 +92,20 @@ public final class DamageTracer {
 
     /// If the evidence leads nowhere, faults and log lines are chosen by the moment at which a worker stopped.
     private Optional<Damage> ofSilence() {
-        return run.silence()
-                .filter(silence -> !violation.operations.isEmpty() || !violation.hasMoment)
-                .map(silence ->
+        return Optional.ofNullable(silence)
+                .filter(any -> !violation.operations.isEmpty() || !violation.hasMoment)
+                .map(stopped ->
                         new Damage(
                                 List.of(),
                                 List.of(),
                                 List.of(),
-                                List.of(silence.lastCall()),
+                                List.of(stopped.lastCall()),
                                 false,
                                 List.of()));
     }
 
     private Damage of(FailureStreak streak) {
-        return touching(streak.operations(), false, streak.remarks(run));
+        return touching(streak.operations(), false, streak.remarks(traffic));
     }
 
     private Stream<ServiceCall> callsOf(Operation operation) {
@@ -101,7 +114,7 @@ public final class DamageTracer {
 
     /// A client's HTTP request only asks for a change, and a proxy only passes it on.
     private boolean isWrite(ServiceCall call) {
-        return call.is(RecordedExchange::isWrite) && !run.isPassedOn(call);
+        return call.is(RecordedExchange::isWrite) && !traffic.isPassedOn(call);
     }
 
     /// The tables, keys and paths that the reads of the evidence asked for.
@@ -185,7 +198,7 @@ public final class DamageTracer {
                         exchange.isRead() && exchange.role() == RecordedExchange.Role.CALL)
                         ? call.request()
                         : call.text();
-        return !run.isPassedOn(call) && rows.stream().anyMatch(row -> row.agreement(text) > 0);
+        return !traffic.isPassedOn(call) && rows.stream().anyMatch(row -> row.agreement(text) > 0);
     }
 
     /// The writes that agree best with a row; of these, those to the tables that the check read.
@@ -470,7 +483,8 @@ public final class DamageTracer {
                         pair.stream()
                                 .flatMap(this::callsOf)
                                 .filter(call ->
-                                        checked.contains(call.target()) && !run.isPassedOn(call))
+                                        checked.contains(call.target())
+                                                && !traffic.isPassedOn(call))
                                 .sorted(Comparator.comparingLong(ServiceCall::sentNanos))
                                 .toList();
                 String remark =

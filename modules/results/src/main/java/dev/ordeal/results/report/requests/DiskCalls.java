@@ -1,8 +1,8 @@
 package dev.ordeal.results.report.requests;
 
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.RecordedDisks.DiskCall;
-import dev.ordeal.results.report.ReportedRun;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -15,13 +15,15 @@ import java.util.stream.Collectors;
 public final class DiskCalls {
     static final String DISK = "disk";
 
-    private final ReportedRun run;
+    private final RunData run;
+    private final Traffic traffic;
 
     /// By the index of an operation.
     private final Map<Integer, Long> ends = new HashMap<>();
 
-    public DiskCalls(ReportedRun run) {
-        this.run = run;
+    DiskCalls(Traffic traffic) {
+        this.run = traffic.run();
+        this.traffic = traffic;
     }
 
     /// Those during some operations, of the nodes that served them without calling another service, and of those that a fault
@@ -33,10 +35,12 @@ public final class DiskCalls {
         Set<Integer> indexes =
                 operations.stream().map(Operation::index).collect(Collectors.toSet());
         List<ServiceCall> calls =
-                run.calls().stream().filter(call -> indexes.contains(call.operation())).toList();
+                traffic.calls().stream()
+                        .filter(call -> indexes.contains(call.operation()))
+                        .toList();
         Set<String> nodes =
                 calls.stream()
-                        .filter(run::isPassedOn)
+                        .filter(traffic::isPassedOn)
                         .map(ServiceCall::to)
                         .filter(node -> calls.stream().noneMatch(call -> call.from().equals(node)))
                         .collect(Collectors.toCollection(HashSet::new));
@@ -74,7 +78,7 @@ public final class DiskCalls {
         long answeredNanos =
                 run.traces().of(operation).stream()
                         .map(ServiceCall::of)
-                        .filter(run::isFromClient)
+                        .filter(traffic::isFromClient)
                         .mapToLong(ServiceCall::answeredNanos)
                         .max()
                         .orElse(Operation.NEVER);

@@ -3,7 +3,6 @@ package dev.ordeal.results.report.requests;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.RecordedExchange;
-import dev.ordeal.results.report.ReportedRun;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,7 +18,7 @@ final class EpisodeJobs {
 
     /// The calls that name the key, or else the writes, each with its transaction. A read and the write that it leads to
     /// come together.
-    static List<ServiceCall> of(ReportedRun run, SerialEpisode episode) {
+    static List<ServiceCall> of(Traffic traffic, SerialEpisode episode) {
         Operation first = episode.pair().getFirst();
         // A job that the request overtakes was held before the request was sent.
         long fromNanos =
@@ -27,11 +26,11 @@ final class EpisodeJobs {
                         .mapToLong(strike -> strike.fromNanos() - LEAD_NANOS)
                         .reduce(first.invokedNanos(), Math::min);
         List<ServiceCall> unlinked =
-                run.calls().stream()
+                traffic.calls().stream()
                         .filter(call ->
                                 call.sentNanos() >= fromNanos
                                         && call.sentNanos() < episode.readsNanos())
-                        .filter(call -> call.operation() < 0 && !run.isFromClient(call))
+                        .filter(call -> call.operation() < 0 && !traffic.isFromClient(call))
                         .toList();
         Predicate<ServiceCall> namesKey = call -> Mentions.hasWord(call.text(), first.key());
         Predicate<ServiceCall> isWork =

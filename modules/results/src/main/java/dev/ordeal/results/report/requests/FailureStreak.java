@@ -1,13 +1,13 @@
 package dev.ordeal.results.report.requests;
 
-import static dev.ordeal.results.report.Descriptions.at;
+import dev.ordeal.results.report.data.RunData;
+import static dev.ordeal.results.report.words.Descriptions.at;
 
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.results.record.RecordedExchange;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.util.Comparator;
@@ -26,7 +26,7 @@ public record FailureStreak(List<Operation> failures, List<Operation> interrupte
                     + " PostgreSQL, idle_transaction_timeout in MariaDB, or wait_timeout in MySQL.";
 
     /// Empty unless the violation is a lack of progress.
-    public static Optional<FailureStreak> of(ReportedRun run, ChosenViolation violation) {
+    public static Optional<FailureStreak> of(RunData run, ChosenViolation violation) {
         if (!run.isApplication()
                 || violation.operations.isEmpty()
                 || CheckRole.ofBuiltIn(violation.finding.check()) != CheckRole.PROGRESS) {
@@ -63,7 +63,7 @@ public record FailureStreak(List<Operation> failures, List<Operation> interrupte
                 .toList();
     }
 
-    private static List<Operation> interrupted(ReportedRun run, Operation firstFailure) {
+    private static List<Operation> interrupted(RunData run, Operation firstFailure) {
         return run.timeline.struck().reversed().stream()
                 .filter(strike -> strike.fromNanos() <= firstFailure.invokedNanos())
                 .limit(1)
@@ -77,10 +77,11 @@ public record FailureStreak(List<Operation> failures, List<Operation> interrupte
     }
 
     /// Whether a fault came before the first failure was over.
-    public boolean follows(ReportedRun run, Timeline.Strike strike) {
+    public boolean follows(Traffic traffic, Timeline.Strike strike) {
+        RunData run = traffic.run();
         Operation first = failures.getFirst();
         return strike.fromNanos() <= run.endOf(first)
-                && !ServiceCalls.isAnsweredBefore(run, first, strike.fromNanos());
+                && !traffic.isAnsweredBefore(first, strike.fromNanos());
     }
 
     /// Two that show how it began. The first failure may be the one that the fault itself caused.
@@ -89,7 +90,8 @@ public record FailureStreak(List<Operation> failures, List<Operation> interrupte
     }
 
     /// How it began, and where a database may be involved, how to keep it from holding the locks of a client that has vanished.
-    List<String> remarks(ReportedRun run) {
+    List<String> remarks(Traffic traffic) {
+        RunData run = traffic.run();
         long workedNanos = workedNanos(run);
         boolean hasVanished =
                 run.timeline.struck().stream()
@@ -98,14 +100,14 @@ public record FailureStreak(List<Operation> failures, List<Operation> interrupte
                                 strike.fromNanos() >= workedNanos
                                         && strike.fromNanos() <= run.endOf(failures.getFirst()));
         boolean usesSql =
-                run.calls().stream()
+                traffic.calls().stream()
                         .anyMatch(call ->
-                                call.is(RecordedExchange::isSql) && !run.isFromClient(call));
+                                call.is(RecordedExchange::isSql) && !traffic.isFromClient(call));
         return hasVanished && usesSql ? List.of(sentence(), ABOUT_LOCKS) : List.of(sentence());
     }
 
     /// When the last operation of the same kind and key began that succeeded. It had recovered from all earlier faults.
-    private long workedNanos(ReportedRun run) {
+    private long workedNanos(RunData run) {
         Operation first = failures.getFirst();
         return run.history().operations().stream()
                 .limit(first.index())

@@ -1,6 +1,6 @@
 package dev.ordeal.results.report.requests;
 
-import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.util.Collection;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package dev.ordeal.results.report.requests;
 
-import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.timeline.FaultWords;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.util.List;
@@ -12,7 +11,10 @@ import java.util.stream.Stream;
 ///
 /// @param times those of the calls on the first screen
 record LaneFaults(
-        ReportedRun run, List<RequestLane> lanes, List<Hold> holds, LongSummaryStatistics times) {
+        RequestTrail trail,
+        List<RequestLane> lanes,
+        List<Hold> holds,
+        LongSummaryStatistics times) {
     private static final int MAX_EVENTS = 6;
     private static final int FEW_FAULTS = 2;
 
@@ -41,21 +43,21 @@ record LaneFaults(
     }
 
     private Stream<Timeline.Strike> strikes() {
-        if (run.serialEpisode().isPresent()) {
-            return run.serialEpisode().get().strikes().stream();
+        if (trail.serialEpisode().isPresent()) {
+            return trail.serialEpisode().get().strikes().stream();
         }
         boolean showsAll =
-                run.triage().minimal()
-                        || (run.isApplication()
-                                && !run.damage().isComplete()
-                                && run.timeline.struck().size() <= FEW_FAULTS)
-                        || run.proof().isPresent();
-        return run.timeline.struck().stream()
+                trail.run().triage().minimal()
+                        || (trail.run().isApplication()
+                                && !trail.damage().isComplete()
+                                && trail.run().timeline.struck().size() <= FEW_FAULTS)
+                        || trail.proof().isPresent();
+        return trail.run().timeline.struck().stream()
                 .filter(strike -> showsAll || isAmongCalls(strike) || endsWait(strike));
     }
 
     private boolean isAmongCalls(Timeline.Strike strike) {
-        Damage damage = run.damage();
+        Damage damage = trail.damage();
         long endNanos =
                 damage.isComplete()
                         ? times.getMax() + TOLERANCE_NANOS
@@ -69,7 +71,7 @@ record LaneFaults(
         return lanes.size() == 1
                 && lanes.getFirst().calls().getLast().isUnanswered()
                 && strike.fromNanos() - times.getMax() < Silence.MIN_NANOS
-                && run.timeline.struck().stream()
+                && trail.run().timeline.struck().stream()
                         .filter(later -> later.fromNanos() >= times.getMax())
                         .limit(1)
                         .anyMatch(strike::equals);
@@ -99,10 +101,10 @@ record LaneFaults(
 
     /// The row of a request has its response too, so it does not show that a crash at one of its events came after that.
     private String earlierResponse(Timeline.Strike strike) {
-        boolean isTested = run.proof().isPresent() || run.serialEpisode().isPresent();
-        return run.suspects().stream()
+        boolean isTested = trail.proof().isPresent() || trail.serialEpisode().isPresent();
+        return trail.suspects().stream()
                 .limit(isTested && strike.takesDown() && !strike.trigger().isEmpty() ? 1 : 0)
-                .filter(first -> ServiceCalls.isAnsweredBefore(run, first, strike.fromNanos()))
+                .filter(first -> trail.traffic().isAnsweredBefore(first, strike.fromNanos()))
                 .map(first -> "the response to #" + first.index() + " had already been sent")
                 .findFirst()
                 .orElse("");
@@ -110,8 +112,10 @@ record LaneFaults(
 
     /// Names the end of the window, if the fault kept the service from making that call.
     private String missingCall(Timeline.Strike strike) {
-        return run.proof()
-                .filter(proof -> proof.closing().isEmpty() && proof.opening().isPresent())
+        List<ServiceCall> calls = trail.listAllCalls();
+        return trail.proof()
+                .filter(proof ->
+                        proof.findClosing(calls).isEmpty() && proof.findOpening(calls).isPresent())
                 .filter(proof -> !strike.isDelayOfOneCall())
                 .flatMap(Proof::closingName)
                 .map(name -> "a healthy request goes on with " + name.replace("`", ""))

@@ -1,27 +1,27 @@
 package dev.ordeal.results.report.requests;
 
-import static dev.ordeal.results.report.Descriptions.at;
+import static dev.ordeal.results.report.words.Descriptions.at;
 
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.RecordedExchange;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
 /// For work that is missing and for crashes: who touched the work last, and what a service did last.
-public record LastCalls(ReportedRun run, Damage damage) {
+public record LastCalls(RequestTrail trail) {
     private static final int MAX_QUOTE = 90;
     private static final int MAX_CALLS = 6;
 
     public Optional<String> lastTouch() {
+        Damage damage = trail.damage();
         if (damage.isComplete() || damage.operations().size() != 1) {
             return Optional.empty();
         }
         return damage.touches().reversed().stream()
-                .filter(call -> !run.isPassedOn(call))
+                .filter(call -> !trail.traffic().isPassedOn(call))
                 .findFirst()
                 .map(call ->
                         "The last call for #%s was %s, from %s.%s"
@@ -35,14 +35,14 @@ public record LastCalls(ReportedRun run, Damage damage) {
     }
 
     public Optional<Silence> silence() {
-        return damage.isComplete() ? Optional.empty() : run.silence();
+        return trail.damage().isComplete() ? Optional.empty() : trail.silence();
     }
 
     /// The last calls of the service that crashed or went silent.
-    Optional<RequestLane> ofStoppedService() {
-        return run.timeline.failures().stream()
+    Optional<RequestLane> ofStoppedService(ChosenViolation violation) {
+        return trail.run().timeline.failures().stream()
                 .filter(failure ->
-                        Objects.equals(violation().evidence().atNanos(), failure.atNanos()))
+                        Objects.equals(violation.evidence().atNanos(), failure.atNanos()))
                 .findFirst()
                 .flatMap(failure -> lane(failure.node(), failure.atNanos(), "it failed"))
                 .or(() ->
@@ -53,7 +53,7 @@ public record LastCalls(ReportedRun run, Damage damage) {
 
     /// Empty unless the run has one fault, of one node.
     Optional<RequestLane> beforeOnlyFault() {
-        return Optional.of(run.timeline.struck())
+        return Optional.of(trail.run().timeline.struck())
                 .filter(strikes -> strikes.size() == 1)
                 .map(List::getFirst)
                 .filter(strike -> strike.nodes().size() == 1)
@@ -63,7 +63,7 @@ public record LastCalls(ReportedRun run, Damage damage) {
 
     private Optional<RequestLane> lane(String node, long untilNanos, String event) {
         List<ServiceCall> calls =
-                ServiceCalls.withPolls(run).reversed().stream()
+                trail.traffic().withPolls().reversed().stream()
                         .filter(call -> call.from().equals(node) || call.to().equals(node))
                         .filter(call ->
                                 call.sentNanos() <= untilNanos
@@ -80,10 +80,6 @@ public record LastCalls(ReportedRun run, Damage damage) {
                                 "The calls from and to %s until %s".formatted(node, event),
                                 calls.getLast().sentNanos(),
                                 calls.reversed()));
-    }
-
-    private ChosenViolation violation() {
-        return run.violation().orElseThrow();
     }
 
     static String inWords(ServiceCall call) {

@@ -1,13 +1,13 @@
 package dev.ordeal.results.report.requests;
 
-import static dev.ordeal.results.report.Descriptions.code;
+import dev.ordeal.results.report.data.RunData;
+import static dev.ordeal.results.report.words.Descriptions.code;
 
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.TestedCause;
 import dev.ordeal.results.record.TestedCause.Change;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.timeline.FaultWords;
 import dev.ordeal.results.report.timeline.Timeline;
@@ -25,14 +25,14 @@ public final class Proof {
 
     private static final long AT_ONCE_NANOS = 10_000_000;
 
-    private final ReportedRun run;
+    private final RunData run;
     private final TestedCause tested;
     private final Timeline.Strike strike;
 
     /// The request that met the fault, then those that were sent during the fault.
     public final List<Operation> operations;
 
-    private Proof(ReportedRun run, TestedCause tested, Timeline.Strike strike) {
+    private Proof(RunData run, TestedCause tested, Timeline.Strike strike) {
         this.run = run;
         this.tested = tested;
         this.strike = strike;
@@ -40,8 +40,7 @@ public final class Proof {
     }
 
     /// Empty unless the experiments are about the violation that the report shows.
-    public static Optional<Proof> of(
-            ReportedRun run, ChosenViolation violation, TestedCause tested) {
+    public static Optional<Proof> of(RunData run, ChosenViolation violation, TestedCause tested) {
         List<Timeline.Strike> strikes = run.timeline.struck();
         boolean fits =
                 strikes.size() == 1
@@ -224,16 +223,16 @@ public final class Proof {
         };
     }
 
-    /// The call after which the window opens.
-    Optional<ServiceCall> opening() {
+    /// Finds the call after which the window opens.
+    Optional<ServiceCall> findOpening(List<ServiceCall> calls) {
         return Optional.ofNullable(tested.window())
-                .flatMap(window -> callAt(window, window.after()));
+                .flatMap(window -> callAt(calls, window, window.after()));
     }
 
-    /// The call before which it closes; empty also if the fault kept the service from making it.
-    Optional<ServiceCall> closing() {
+    /// Finds the call before which it closes; empty also if the fault kept the service from making it.
+    Optional<ServiceCall> findClosing(List<ServiceCall> calls) {
         return Optional.ofNullable(tested.window())
-                .flatMap(window -> callAt(window, window.before()));
+                .flatMap(window -> callAt(calls, window, window.before()));
     }
 
     /// The name of the call before which it closes.
@@ -253,12 +252,12 @@ public final class Proof {
     }
 
     private Optional<ServiceCall> callAt(
-            TestedCause.Window window, TestedCause.@Nullable Point point) {
+            List<ServiceCall> calls, TestedCause.Window window, TestedCause.@Nullable Point point) {
         if (point == null || operations.isEmpty()) {
             return Optional.empty();
         }
         Operation first = operations.getFirst();
-        return Stream.concat(run.calls().stream(), run.diskCalls().stream())
+        return calls.stream()
                 .filter(call ->
                         call.operation() == first.index()
                                 || (call.operation() < 0 && mayServeFirstRequest(call)))

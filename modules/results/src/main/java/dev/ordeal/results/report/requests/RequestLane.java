@@ -3,8 +3,7 @@ package dev.ordeal.results.report.requests;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.RecordedExchange;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -12,7 +11,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /// A column of [RequestLanes]: the calls that were made for one operation, on one connection or by one node.
 ///
@@ -29,8 +27,9 @@ record RequestLane(String name, String heading, long sinceNanos, List<ServiceCal
                     .thenComparingInt(call -> call.decoded().map(RecordedExchange::id).orElse(0));
 
     /// The earliest first. The statements of a transaction stay with its write, even if they were guessed to belong to another operation.
-    static List<RequestLane> allOf(ReportedRun run, Damage damage) {
-        List<Operation> operations = run.suspects();
+    static List<RequestLane> allOf(RequestTrail trail) {
+        Damage damage = trail.damage();
+        List<Operation> operations = trail.suspects();
         Map<Object, List<ServiceCall>> byOwner = new LinkedHashMap<>();
         operations.forEach(operation -> byOwner.put(operation.index(), new ArrayList<>()));
         Set<ServiceCall> placed = new HashSet<>();
@@ -45,39 +44,38 @@ record RequestLane(String name, String heading, long sinceNanos, List<ServiceCal
         for (ServiceCall write : damage.writes()) {
             Object writer = hasFewConnections ? write.connection() : write.from();
             Object owner = write.operation() < 0 ? writer : write.operation();
-            write.transactionAmong(run.calls()).stream()
+            write.transactionAmong(trail.traffic().calls()).stream()
                     .filter(placed::add)
                     .forEach(byOwner.computeIfAbsent(owner, first -> new ArrayList<>())::add);
         }
         Set<ServiceCall> touches = new HashSet<>(damage.touches());
-        for (ServiceCall call :
-                Stream.concat(run.calls().stream(), run.diskCalls().stream()).toList()) {
+        for (ServiceCall call : trail.listAllCalls()) {
             List<ServiceCall> lane =
                     byOwner.get(
                             call.operation() < 0
-                                    ? ownerOfJob(run, call, touches.contains(call))
+                                    ? ownerOfJob(trail, call, touches.contains(call))
                                     : call.operation());
             if (lane != null && placed.add(call)) {
                 lane.add(call);
             }
         }
-        run.serialEpisode().stream()
+        trail.serialEpisode().stream()
                 .filter(SerialEpisode::racesJob)
-                .flatMap(episode -> EpisodeJobs.of(run, episode).stream())
+                .flatMap(episode -> EpisodeJobs.of(trail.traffic(), episode).stream())
                 .filter(placed::add)
                 .forEach(call ->
                         byOwner.computeIfAbsent(call.from(), first -> new ArrayList<>()).add(call));
         return byOwner.entrySet().stream()
                 .filter(owned -> !owned.getValue().isEmpty())
                 .limit(MAX_LANES)
-                .map(owned -> of(run, owned.getKey(), owned.getValue()))
+                .map(owned -> of(trail, owned.getKey(), owned.getValue()))
                 .sorted(Comparator.comparingLong(RequestLane::sinceNanos))
                 .toList();
     }
 
     /// For a call that no trace leads to; negative if nothing tells. What a fault strikes in a tested episode works for its first request.
-    private static int ownerOfJob(ReportedRun run, ServiceCall call, boolean touchesDamage) {
-        List<Operation> operations = run.suspects();
+    private static int ownerOfJob(RequestTrail trail, ServiceCall call, boolean touchesDamage) {
+        List<Operation> operations = trail.suspects();
         return operations.stream()
                 .filter(operation ->
                         touchesDamage
@@ -85,17 +83,17 @@ record RequestLane(String name, String heading, long sinceNanos, List<ServiceCal
                                         || Mentions.identifies(call.text(), operation)))
                 .findFirst()
                 .or(() ->
-                        run.proof()
+                        trail.proof()
                                 .filter(proof -> proof.mayServeFirstRequest(call))
                                 .map(proof -> proof.operations.getFirst()))
                 .map(Operation::index)
                 .orElse(-1);
     }
 
-    private static RequestLane of(ReportedRun run, Object owner, List<ServiceCall> calls) {
+    private static RequestLane of(RequestTrail trail, Object owner, List<ServiceCall> calls) {
         calls.sort(AS_SENT);
         if (owner instanceof Integer index) {
-            Operation operation = run.history().operation(index);
+            Operation operation = trail.run().history().operation(index);
             String what = Descriptions.what(operation);
             // The client's request below has the response.
             String heading =

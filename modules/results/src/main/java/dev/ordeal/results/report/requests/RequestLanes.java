@@ -1,9 +1,9 @@
 package dev.ordeal.results.report.requests;
 
+import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RecordedExchange;
-import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.requests.CallWeights.Weight;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -82,7 +82,7 @@ public final class RequestLanes {
         }
     }
 
-    private final ReportedRun run;
+    private final RequestTrail trail;
     private final Damage damage;
     private final @Nullable ServiceCall opening;
     private final @Nullable ServiceCall closing;
@@ -94,69 +94,76 @@ public final class RequestLanes {
     private final List<String> notes = new ArrayList<>();
 
     /// Empty if no calls were traced for the evidence. For a replicated system, a client's own HTTP request says no more than its operation.
-    public static Optional<RequestLanes> of(ReportedRun run, Damage damage) {
-        List<RequestLane> lanes = lanes(run, damage);
+    public static Optional<RequestLanes> of(RequestTrail trail, ChosenViolation violation) {
+        List<RequestLane> lanes = lanes(trail, violation);
         boolean hasCalls =
                 lanes.stream()
                         .flatMap(lane -> lane.calls().stream())
                         .anyMatch(call ->
-                                run.isApplication()
-                                        || !run.isFromClient(call)
+                                trail.run().isApplication()
+                                        || !trail.traffic().isFromClient(call)
                                         || call.is(RecordedExchange::isSql));
-        return hasCalls ? Optional.of(new RequestLanes(run, damage, lanes)) : Optional.empty();
+        return hasCalls ? Optional.of(new RequestLanes(trail, lanes)) : Optional.empty();
     }
 
     /// Without a window, the requests of a tested episode say less than the last calls of a service that has stopped.
-    private static List<RequestLane> lanes(ReportedRun run, Damage damage) {
-        List<RequestLane> traced = RequestLane.allOf(run, damage);
+    private static List<RequestLane> lanes(RequestTrail trail, ChosenViolation violation) {
+        Damage damage = trail.damage();
+        List<RequestLane> traced = RequestLane.allOf(trail);
         boolean isTelling =
                 !damage.operations().isEmpty()
                         || !damage.writes().isEmpty()
-                        || run.proof().filter(Proof::hasWindow).isPresent();
-        if ((isTelling && !traced.isEmpty()) || !run.isApplication()) {
+                        || trail.proof().filter(Proof::hasWindow).isPresent();
+        if ((isTelling && !traced.isEmpty()) || !trail.run().isApplication()) {
             return traced;
         }
-        LastCalls last = new LastCalls(run, damage);
-        return last.ofStoppedService()
+        LastCalls last = new LastCalls(trail);
+        return last.ofStoppedService(violation)
                 .or(() -> traced.isEmpty() ? last.beforeOnlyFault() : Optional.empty())
                 .map(List::of)
                 .orElse(traced);
     }
 
-    private RequestLanes(ReportedRun run, Damage damage, List<RequestLane> lanes) {
-        this.run = run;
-        this.damage = damage;
+    private RequestLanes(RequestTrail trail, List<RequestLane> lanes) {
+        this.trail = trail;
+        this.damage = trail.damage();
         this.lanes = lanes;
-        opening = run.proof().flatMap(Proof::opening).orElse(null);
-        closing = run.proof().flatMap(Proof::closing).orElse(null);
+        opening =
+                trail.proof()
+                        .flatMap(proof -> proof.findOpening(trail.listAllCalls()))
+                        .orElse(null);
+        closing =
+                trail.proof()
+                        .flatMap(proof -> proof.findClosing(trail.listAllCalls()))
+                        .orElse(null);
         holds =
                 Hold.among(
                         lanes.stream().flatMap(lane -> lane.calls().stream()).toList(),
-                        run.timeline.struck());
+                        trail.run().timeline.struck());
         List<ServiceCall> marked =
                 Stream.concat(Stream.of(opening, closing), holds.stream().map(Hold::call))
                         .filter(Objects::nonNull)
                         .distinct()
                         .toList();
-        conflicts = new Conflicts(run, lanes, marked);
-        CallWeights weights = new CallWeights(run, damage, lanes, marked, conflicts);
-        texts = new CallTexts(run, damage, weights.keyCalls(), conflicts.all);
+        conflicts = new Conflicts(trail, lanes, marked);
+        CallWeights weights = new CallWeights(trail, lanes, marked, conflicts);
+        texts = new CallTexts(trail.traffic(), damage, weights.keyCalls(), conflicts.all);
         addCalls(weights, marked);
         addFaults();
         rows.sort(Comparator.comparingLong(Row::atNanos));
         if (rows.stream().filter(Row::isPlainDiskCall).count() > MAX_DISK_ROWS) {
             joinDiskCalls();
         }
-        if (run.traces().leftOut() > 0) {
+        if (trail.run().traces().leftOut() > 0) {
             notes.add(
                     "The record lacks %s from the middle of this long run."
-                            .formatted(Plural.of(run.traces().leftOut(), "request")));
+                            .formatted(Plural.of(trail.run().traces().leftOut(), "request")));
         }
     }
 
     private void addCalls(CallWeights weights, List<ServiceCall> marked) {
         List<ServiceCall> shared =
-                run.diskCalls().stream().filter(call -> call.operation() < 0).toList();
+                trail.diskCalls().stream().filter(call -> call.operation() < 0).toList();
         Set<ServiceCall> repeats = repeatedDiskCalls();
         repeats.removeAll(marked);
         List<ServiceCall> ranked =
@@ -170,7 +177,7 @@ public final class RequestLanes {
                         // Other calls would only distract from those with the values of a row, or
                         // from a race.
                         .filter(call ->
-                                (damage.rows().isEmpty() && !run.isRace())
+                                (damage.rows().isEmpty() && !trail.isRace())
                                         || weights.size() <= 3 * MAX_UNFOLDED
                                         || weights.of(call).compareTo(Weight.FRAME) <= 0)
                         .limit(MAX_UNFOLDED)
@@ -205,7 +212,7 @@ public final class RequestLanes {
                                         lane == ALL ? "the disk" : lanes.get(lane).name()));
             }
         }
-        if (!run.diskCalls().isEmpty()) {
+        if (!trail.diskCalls().isEmpty()) {
             notes.add(
                     "A disk call stands below the request that was running, or across several. Reads of files are not recorded.");
         }
@@ -214,7 +221,7 @@ public final class RequestLanes {
     /// Of each lane that has just one, the request of its client.
     private Stream<ServiceCall> onlyRequests() {
         return lanes.stream()
-                .map(lane -> lane.calls().stream().filter(run::isFromClient).toList())
+                .map(lane -> lane.calls().stream().filter(trail.traffic()::isFromClient).toList())
                 .filter(requests -> requests.size() == 1)
                 .map(List::getFirst);
     }
@@ -232,7 +239,7 @@ public final class RequestLanes {
     /// A file is often written in many small pieces, for which one row is enough.
     private Set<ServiceCall> repeatedDiskCalls() {
         Set<ServiceCall> repeats = new HashSet<>();
-        List<ServiceCall> calls = run.diskCalls();
+        List<ServiceCall> calls = trail.diskCalls();
         for (int i = 1; i < calls.size(); i++) {
             if (calls.get(i).repeats(calls.get(i - 1))
                     && calls.get(i).operation() == calls.get(i - 1).operation()) {
@@ -275,7 +282,7 @@ public final class RequestLanes {
         return new Row(
                 atNanos,
                 lane,
-                (run.isFromClient(call) ? "client" : call.from()) + " → " + call.to(),
+                (trail.traffic().isFromClient(call) ? "client" : call.from()) + " → " + call.to(),
                 texts.request(call, lane == ALL ? List.of() : lanes.get(lane).calls()),
                 texts.response(call),
                 call.request() + (call.response().isEmpty() ? "" : "\n\n" + call.response()),
@@ -298,7 +305,7 @@ public final class RequestLanes {
                         .filter(row -> !row.folded)
                         .mapToLong(Row::atNanos)
                         .summaryStatistics();
-        LaneFaults.Choice faults = new LaneFaults(run, lanes, holds, times).choose();
+        LaneFaults.Choice faults = new LaneFaults(trail, lanes, holds, times).choose();
         if (faults.omittedFaults() > 0) {
             notes.add("Not shown: %s.".formatted(Plural.of(faults.omittedFaults(), "later fault")));
         }

@@ -1,5 +1,6 @@
 package dev.ordeal.results.report.requests;
 
+import dev.ordeal.results.report.findings.ChosenViolation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -8,9 +9,8 @@ import dev.ordeal.checker.OffendingRows;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.StoredJson;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.ReportedRun;
-import dev.ordeal.results.report.TextTable;
+import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.report.words.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,12 +26,12 @@ public record RowTable(List<String> columns, List<List<String>> rows, int more) 
     private static final int MAX_CELL = 60;
 
     /// Those of the chosen violation.
-    public static Optional<RowTable> of(ReportedRun run) {
-        return run.serialEpisode()
+    public static Optional<RowTable> of(RequestTrail trail, ChosenViolation violation) {
+        return trail.serialEpisode()
                 .map(episode -> episode.anomaly().contradiction())
                 .flatMap(contradiction ->
                         of(contradiction.elements(), contradiction.elements().size()))
-                .or(() -> of(run.violation().orElseThrow().evidence()));
+                .or(() -> of(violation.evidence()));
     }
 
     public static Optional<RowTable> of(Evidence evidence) {

@@ -3,10 +3,9 @@ package dev.ordeal.results.report.requests;
 import dev.ordeal.applicationchecks.serial.Anomaly;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.linear.Plural;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.Lists;
-import dev.ordeal.results.report.ReportedRun;
-import dev.ordeal.results.report.TextTable;
+import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.report.words.Lists;
+import dev.ordeal.results.report.words.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,8 +27,8 @@ public record SerialColumns(
         return Anomaly.allIn(judgement).stream().map(SerialColumns::of).toList();
     }
 
-    public static Optional<?> page(ReportedRun run) {
-        return Optional.of(allOf(run.judgement())).filter(tables -> !tables.isEmpty());
+    public static Optional<?> page(Judgement judgement) {
+        return Optional.of(allOf(judgement)).filter(tables -> !tables.isEmpty());
     }
 
     private static SerialColumns of(Anomaly anomaly) {

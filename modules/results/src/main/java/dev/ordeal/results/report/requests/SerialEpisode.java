@@ -1,6 +1,7 @@
 package dev.ordeal.results.report.requests;
 
-import static dev.ordeal.results.report.Descriptions.code;
+import dev.ordeal.results.report.data.RunData;
+import static dev.ordeal.results.report.words.Descriptions.code;
 
 import dev.ordeal.applicationchecks.serial.Anomaly;
 import dev.ordeal.applicationchecks.serial.Purpose;
@@ -9,7 +10,6 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.events.EpisodeRecord;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.linear.Plural;
-import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.timeline.FaultWords;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.util.List;
@@ -30,7 +30,7 @@ public record SerialEpisode(
         Purpose purpose,
         long readsNanos) {
     /// Empty unless the first violation is one of the serial check.
-    public static Optional<SerialEpisode> of(ReportedRun run, Judgement judgement) {
+    public static Optional<SerialEpisode> of(RunData run, Judgement judgement) {
         if (!judgement.violated().getFirst().check().equals(SerialCheck.NAME)) {
             return Optional.empty();
         }
@@ -41,7 +41,7 @@ public record SerialEpisode(
                 .findFirst();
     }
 
-    private static Optional<SerialEpisode> of(ReportedRun run, Anomaly anomaly) {
+    private static Optional<SerialEpisode> of(RunData run, Anomaly anomaly) {
         List<Operation> pair =
                 anomaly.operations().stream().limit(2).map(run.history()::operation).toList();
         return EpisodeRecord.allIn(run.history()).stream()

@@ -1,11 +1,11 @@
 package dev.ordeal.results.report.requests;
 
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.record.RecordedMessage;
-import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.trace.Span;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /// Collects the requests of clients, and the calls between the services of an application. Where no decoder knows a protocol but its messages are text, a message to
 /// the lower port counts as a request, and the next one back as its response.
@@ -28,7 +27,7 @@ public final class ServiceCalls {
     private static final Pattern COMMAND = Pattern.compile("[A-Za-z]{2,}(?= )");
     private static final Pattern REPLICA = Pattern.compile("n\\d+");
 
-    private final ReportedRun run;
+    private final RunData run;
     private final History history;
 
     /// For each name of a call, the kinds of operations that have sent it while no other one could have.
@@ -36,13 +35,13 @@ public final class ServiceCalls {
 
     private record Request(RecordedMessage message, String name, List<Operation> candidates) {}
 
-    private ServiceCalls(ReportedRun run) {
+    private ServiceCalls(RunData run) {
         this.run = run;
         this.history = run.history();
     }
 
     /// In the order in which they were sent.
-    public static List<ServiceCall> of(ReportedRun run) {
+    public static List<ServiceCall> of(RunData run) {
         List<ServiceCall> calls = new ServiceCalls(run).undecoded();
         for (Span span : run.traces().all()) {
             if (!span.exchange().isNoise()) {
@@ -51,30 +50,6 @@ public final class ServiceCalls {
         }
         calls.sort(Comparator.comparingLong(ServiceCall::sentNanos));
         return calls;
-    }
-
-    /// Those of a run, with its handshakes and empty polls.
-    static List<ServiceCall> withPolls(ReportedRun run) {
-        return Stream.concat(
-                        run.calls().stream(),
-                        run.traces().all().stream()
-                                .filter(span -> span.exchange().isNoise())
-                                .map(ServiceCall::of))
-                .sorted(RequestLane.AS_SENT)
-                .toList();
-    }
-
-    /// Whether the responses to all requests of an operation had been written by then.
-    static boolean isAnsweredBefore(ReportedRun run, Operation operation, long nanos) {
-        List<ServiceCall> requests =
-                run.calls().stream()
-                        .filter(call -> call.operation() == operation.index())
-                        .filter(run::isFromClient)
-                        .toList();
-        return !requests.isEmpty()
-                && requests.stream()
-                        .allMatch(
-                                request -> request.reply() != null && request.lastNanos() < nanos);
     }
 
     /// A service that polls gets the same response again and again, long after anything has happened.
@@ -172,7 +147,7 @@ public final class ServiceCalls {
     }
 
     /// Replicas repeat and reorder their messages by design.
-    static boolean isService(ReportedRun run, String machine) {
+    static boolean isService(RunData run, String machine) {
         return run.messages().nodes().contains(machine) && !REPLICA.matcher(machine).matches();
     }
 

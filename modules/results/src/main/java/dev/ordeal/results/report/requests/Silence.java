@@ -1,9 +1,9 @@
 package dev.ordeal.results.report.requests;
 
-import static dev.ordeal.results.report.Descriptions.span;
+import dev.ordeal.results.report.data.RunData;
+import static dev.ordeal.results.report.words.Descriptions.span;
 
 import dev.ordeal.checker.history.Operation;
-import dev.ordeal.results.report.ReportedRun;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -20,11 +20,12 @@ public record Silence(ServiceCall lastCall, long untilNanos, boolean isTotal) {
     public static final long MIN_NANOS = 30_000_000_000L;
 
     /// The one that began first; empty also if the record has gaps.
-    public static Optional<Silence> before(ReportedRun run, long untilNanos) {
+    public static Optional<Silence> before(Traffic traffic, long untilNanos) {
+        RunData run = traffic.run();
         if (run.traces().leftOut() > 0 || run.messages().gap() >= 0) {
             return Optional.empty();
         }
-        List<ServiceCall> all = ServiceCalls.withPolls(run);
+        List<ServiceCall> all = traffic.withPolls();
         Set<String> servers = all.stream().map(ServiceCall::to).collect(Collectors.toSet());
         List<ServiceCall> calls =
                 all.stream()
@@ -35,8 +36,7 @@ public record Silence(ServiceCall lastCall, long untilNanos, boolean isTotal) {
         return total(run, calls, untilNanos).or(() -> ofOneKind(run, calls, untilNanos));
     }
 
-    private static Optional<Silence> total(
-            ReportedRun run, List<ServiceCall> calls, long untilNanos) {
+    private static Optional<Silence> total(RunData run, List<ServiceCall> calls, long untilNanos) {
         Map<String, Long> lastMessages = new TreeMap<>();
         run.messages()
                 .all()
@@ -60,7 +60,7 @@ public record Silence(ServiceCall lastCall, long untilNanos, boolean isTotal) {
     /// A call that used to recur, and was never sent again after it got no response. If nothing happened to it, it may be a subscription
     /// or a poll without a timeout.
     private static Optional<Silence> ofOneKind(
-            ReportedRun run, List<ServiceCall> calls, long untilNanos) {
+            RunData run, List<ServiceCall> calls, long untilNanos) {
         return calls.stream()
                 .collect(Collectors.groupingBy(call -> call.from() + " " + call.name()))
                 .values()
@@ -75,7 +75,7 @@ public record Silence(ServiceCall lastCall, long untilNanos, boolean isTotal) {
                 .map(call -> new Silence(call, untilNanos, false));
     }
 
-    private static boolean wasStruck(ReportedRun run, ServiceCall call) {
+    private static boolean wasStruck(RunData run, ServiceCall call) {
         return run.timeline.struck().stream()
                 .anyMatch(strike ->
                         strike.fromNanos() <= call.lastNanos() + MIN_NANOS

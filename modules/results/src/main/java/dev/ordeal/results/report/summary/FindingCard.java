@@ -1,5 +1,8 @@
 package dev.ordeal.results.report.summary;
 
+import dev.ordeal.results.report.cause.Explanation;
+import dev.ordeal.results.report.cause.Cause;
+import dev.ordeal.results.report.requests.RequestReport;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.ordeal.applicationchecks.serial.Anomaly;
 import dev.ordeal.checker.Evidence;
@@ -10,7 +13,7 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.StoredJson;
-import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.findings.NamedInSentence;
@@ -37,33 +40,36 @@ public record FindingCard(
     private static final int MAX_OPERATIONS = 4;
 
     public static Optional<FindingCard> of(ReportedRun run) {
-        return run.cause()
-                .map(cause ->
+        return run.explanation()
+                .map(explained ->
                         new FindingCard(
                                 run.facts().map(RunFacts::system).orElse(""),
                                 sentence(run),
-                                RowTable.of(run).or(() -> operations(run)).orElse(null),
-                                cause,
+                                explained
+                                        .offendingRows()
+                                        .or(() -> operations(run, explained))
+                                        .orElse(null),
+                                explained.cause(),
                                 run.requestLanes()
                                         .map(lanes -> lanes.page().withoutFolded())
                                         .orElse(null),
-                                damage(run)));
+                                damage(explained.requests())));
     }
 
-    private static String damage(ReportedRun run) {
-        Anomaly anomaly = run.serialEpisode().map(SerialEpisode::anomaly).orElse(null);
+    private static String damage(RequestReport requests) {
+        Anomaly anomaly = requests.trail().serialEpisode().map(SerialEpisode::anomaly).orElse(null);
         if (anomaly == null) {
             return "";
         }
         if (anomaly.onlyLacksEffects()) {
             return String.join(" and ", anomaly.missingEffects()) + " in " + anomaly.pair();
         }
-        Optional<String> call = run.requestLanes().flatMap(lanes -> lanes.conflicts.damagingCall());
+        Optional<String> call = requests.lanes().flatMap(lanes -> lanes.conflicts.damagingCall());
         if (anomaly.damagesData() && call.isPresent()) {
             return anomaly.damagedField() + " through " + call.get();
         }
         // The variants of one race have one cause. Two faults of one request may have two.
-        return run.isRace() ? anomaly.damagedField() + " in " + anomaly.pair() : "";
+        return requests.trail().isRace() ? anomaly.damagedField() + " in " + anomaly.pair() : "";
     }
 
     public static Evidence evidence(ReportedRun run) {
@@ -73,7 +79,9 @@ public record FindingCard(
     /// The verdict's sentence, in which a count stands for the rows that it quotes.
     public static String sentence(ReportedRun run) {
         String headline = Findings.headline(run.judgement());
-        return run.cause().isEmpty() ? headline : Summary.withoutRows(headline, run.judgement());
+        return run.explanation().isEmpty()
+                ? headline
+                : Summary.withoutRows(headline, run.judgement());
     }
 
     public static String sentence(Finding finding, Evidence evidence) {
@@ -83,10 +91,11 @@ public record FindingCard(
                 : Printable.line(finding.check() + ": " + rows.seen());
     }
 
-    private static Optional<RowTable> operations(ReportedRun run) {
-        NamedInSentence named = run.violation().orElseThrow().named;
+    private static Optional<RowTable> operations(ReportedRun run, Explanation explained) {
+        NamedInSentence named = explained.violation().named;
         List<Integer> indexes = named.operations(MAX_OPERATIONS);
-        if (indexes.isEmpty() || (run.requestLanes().isPresent() && !run.hasReplicas())) {
+        if (indexes.isEmpty()
+                || (run.requestLanes().isPresent() && !explained.requests().hasReplicas())) {
             return Optional.empty();
         }
         int skipped = named.operations().size() - indexes.size();
@@ -98,7 +107,7 @@ public record FindingCard(
                                 .map(operation ->
                                         List.of(
                                                 Descriptions.at(operation.invokedNanos()),
-                                                run.caller(operation.process()),
+                                                run.data().caller(operation.process()),
                                                 Objects.toString(operation.node(), ""),
                                                 "#"
                                                         + operation.index()

@@ -1,7 +1,12 @@
 package dev.ordeal.results.report.summary;
 
-import static dev.ordeal.results.report.Descriptions.at;
-import static dev.ordeal.results.report.Descriptions.what;
+import dev.ordeal.results.record.Secrets;
+import dev.ordeal.results.report.cause.Explanation;
+import dev.ordeal.results.report.requests.RequestTrail;
+import dev.ordeal.results.report.nodes.MessageTexts;
+import java.util.Optional;
+import static dev.ordeal.results.report.words.Descriptions.at;
+import static dev.ordeal.results.report.words.Descriptions.what;
 
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.NodeFact;
@@ -11,12 +16,11 @@ import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RecordedMessage;
 import dev.ordeal.results.record.RunFacts;
-import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.nodes.LateArrival;
 import dev.ordeal.results.report.nodes.NodeStates;
-import dev.ordeal.results.report.nodes.TimelineRows;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,6 +44,7 @@ public final class Story {
 
     private final RunFacts facts;
     private final ReportedRun run;
+    private final RequestTrail trail;
     private final ChosenViolation violation;
     private final List<Event> events = new ArrayList<>();
     private int leftOut;
@@ -57,15 +62,28 @@ public final class Story {
 
     private record Event(long atNanos, Weight weight, String text) {}
 
-    public Story(RunFacts facts, ReportedRun run, ChosenViolation violation) {
-        this.facts = facts;
+    /// Empty if the run is not violated, or nothing is known about it.
+    public static Optional<Story> of(ReportedRun run) {
+        return run.explanation().map(explained -> new Story(run, explained));
+    }
+
+    /// Returns the whole story with its secrets masked; empty if the run has none.
+    public static List<String> linesOf(ReportedRun run) {
+        return of(run).map(Story::whole).orElse(List.of()).stream()
+                .map(Secrets.KNOWN::masked)
+                .toList();
+    }
+
+    private Story(ReportedRun run, Explanation explained) {
+        this.facts = run.facts().orElseThrow();
         this.run = run;
-        this.violation = violation;
+        this.trail = explained.trail();
+        this.violation = explained.violation();
         strikes();
         seen();
         leaders();
         lateMessages();
-        Stream.concat(violation.withWriters().stream(), run.damage().operations().stream())
+        Stream.concat(violation.withWriters().stream(), trail.damage().operations().stream())
                 .distinct()
                 .forEach(this::tell);
         violation.nodeFacts.stream()
@@ -82,7 +100,7 @@ public final class Story {
     }
 
     /// The story for a reader who sees nothing else.
-    public List<String> whole() {
+    private List<String> whole() {
         List<String> lines = new ArrayList<>();
         String nodesAndClients =
                 Plural.of(facts.nodes(), "node") + ", " + Plural.of(facts.clients(), "client");
@@ -94,7 +112,7 @@ public final class Story {
             lines.add(line(violation.atNanos, "what the nodes had written to their logs:"));
             logged.forEach(line -> lines.add(INDENT + line.node() + ": " + line.what()));
         }
-        run.proof()
+        trail.proof()
                 .ifPresent(proof -> {
                     proof.claim().ifPresent(lines::add);
                     lines.add(proof.basis());
@@ -130,7 +148,7 @@ public final class Story {
     }
 
     private void lateMessages() {
-        for (LateArrival late : LateArrival.before(violation, run.messages())) {
+        for (LateArrival late : LateArrival.before(violation, run.data().messages())) {
             RecordedMessage message = late.message();
             String link = message.from() + "→" + message.to();
             tell(
@@ -138,7 +156,7 @@ public final class Story {
                     Weight.MEANWHILE,
                     link
                             + " is late: "
-                            + Descriptions.cut(TimelineRows.text(message), MAX_MESSAGE));
+                            + Descriptions.cut(MessageTexts.text(message), MAX_MESSAGE));
             if (late.hasArrived()) {
                 tell(message.arrivalOrNever(), Weight.MEANWHILE, link + ": " + late.sentence());
             }
@@ -146,11 +164,11 @@ public final class Story {
     }
 
     private void strikes() {
-        for (Timeline.Strike strike : run.timeline.strikes()) {
+        for (Timeline.Strike strike : run.data().timeline.strikes()) {
             if (strike.skipped() == null) {
                 boolean meanwhile =
-                        (run.isApplication() && !run.damage().isEmpty())
-                                ? run.damage().distanceTo(strike) == 0
+                        (run.data().isApplication() && !trail.damage().isEmpty())
+                                ? trail.damage().distanceTo(strike) == 0
                                 : strike.toNanos() >= violation.sinceNanos();
                 tell(
                         strike.fromNanos(),
@@ -163,7 +181,10 @@ public final class Story {
 
     /// Nodes that failed, and messages whose delivery was planned individually.
     private void seen() {
-        run.timeline.failures().forEach(it -> tell(it.atNanos(), Weight.SHOWS_IT, it.words()));
+        run.data()
+                .timeline
+                .failures()
+                .forEach(it -> tell(it.atNanos(), Weight.SHOWS_IT, it.words()));
         for (MessagePlanned it : run.history().nemesis(MessagePlanned.class).toList()) {
             tell(it.timeNanos(), Weight.STRIKE, it.message() + ": " + it.sentence());
         }
@@ -173,7 +194,7 @@ public final class Story {
     private void leaders() {
         List<Event> changes = elections();
         if (changes.isEmpty()) {
-            run.timeline.leaders().forEach(seen -> changes.add(change(seen)));
+            run.data().timeline.leaders().forEach(seen -> changes.add(change(seen)));
         }
         long inOfficeSince =
                 changes.stream()
@@ -189,7 +210,7 @@ public final class Story {
 
     private List<Event> elections() {
         List<Event> elections = new ArrayList<>();
-        for (NodeStates.Election election : new NodeStates(run).elections()) {
+        for (NodeStates.Election election : new NodeStates(run.data()).elections()) {
             String words = election.node() + " leads term " + election.event().term();
             elections.add(new Event(election.atNanos(), Weight.ELECTION, words));
         }
@@ -207,7 +228,7 @@ public final class Story {
 
     private void tell(Operation operation) {
         StringBuilder words = new StringBuilder("#" + operation.index());
-        words.append(", ").append(run.caller(operation.process()));
+        words.append(", ").append(run.data().caller(operation.process()));
         if (operation.node() != null) {
             words.append(" at ").append(operation.node());
         }
@@ -232,11 +253,11 @@ public final class Story {
         String index = fact.index() > 0 ? " at index " + fact.index() : "";
         String term = fact.term() > 0 ? " in term " + fact.term() : "";
         String words = fact.node() + " recorded" + index + term + ": " + fact.what();
-        tell(run.recorded(fact).orElse(otherwiseNanos), Weight.SHOWS_IT, words);
+        tell(run.data().recorded(fact).orElse(otherwiseNanos), Weight.SHOWS_IT, words);
     }
 
     private String belief(String node) {
-        NodeStates.State state = new NodeStates(run).at(node, violation.atNanos);
+        NodeStates.State state = new NodeStates(run.data()).at(node, violation.atNanos);
         if (state.equals(NodeStates.State.DOWN)) {
             return state.role();
         }

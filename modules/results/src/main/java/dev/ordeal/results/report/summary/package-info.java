@@ -1,4 +1,4 @@
-/// The sentences and figures that all forms of a report share: the verdict in a line, its cause, and the counts of the run.
+/// The sentences and figures that all forms of a report share: the verdict in a line, its story, and the counts of the run.
 /// Start reading at [dev.ordeal.results.report.summary.Summary].
 @NullMarked
 package dev.ordeal.results.report.summary;

@@ -1,5 +1,7 @@
 package dev.ordeal.results.report.text;
 
+import dev.ordeal.results.record.Secrets;
+import dev.ordeal.results.report.cause.Explanation;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.commit.NodeFact;
@@ -8,15 +10,14 @@ import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.RunFacts;
-import dev.ordeal.results.report.Lists;
+import dev.ordeal.results.report.words.Lists;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.nodes.LogExcerpt;
 import dev.ordeal.results.report.nodes.NodeReport;
-import dev.ordeal.results.report.requests.RowTable;
 import dev.ordeal.results.report.requests.SerialColumns;
-import dev.ordeal.results.report.summary.Cause;
+import dev.ordeal.results.report.cause.Cause;
 import dev.ordeal.results.report.summary.FindingCard;
 import dev.ordeal.results.report.summary.Summary;
 import java.util.ArrayList;
@@ -48,7 +49,15 @@ public final class BriefReport {
 
     private BriefReport() {}
 
-    public static String of(ReportedRun run, Cause cause) {
+    /// Returns a violation in a few lines, with its secrets masked. For a run without an explanation, it returns the whole [TextReport].
+    public static String of(ReportedRun run) {
+        return run.explanation()
+                .map(explained -> Secrets.KNOWN.masked(describe(run, explained)))
+                .orElseGet(() -> TextReport.of(run));
+    }
+
+    private static String describe(ReportedRun run, Explanation explained) {
+        Cause cause = explained.cause();
         List<Finding> violated = run.judgement().violated();
         List<String> lines = new ArrayList<>();
         lines.add("VIOLATED: " + FindingCard.sentence(run));
@@ -56,18 +65,21 @@ public final class BriefReport {
         if (serial.isEmpty()) {
             cause.lines().forEach(line -> lines.add("  " + line));
         } else {
-            Stream.concat(Stream.of(cause.claim()), run.conflictsInWords().stream().limit(1))
+            Stream.concat(
+                            Stream.of(cause.claim()),
+                            explained.requests().conflictsInWords().stream().limit(1))
                     .filter(claim -> !claim.isEmpty())
                     .forEach(claim -> lines.add("  " + claim));
             lines.addAll(serial.getFirst().lines(MAX_FIELDS));
         }
         List<String> end = new ArrayList<>();
-        (run.isApplication() ? others(violated) : otherTitles(violated))
+        (run.data().isApplication() ? others(violated) : otherTitles(violated))
                 .ifPresent(line -> end.add(Summary.withoutRows(line, run.judgement())));
         end.addAll(notes(run));
-        run.chosenLogs().ifPresent(logs -> lines.addAll(logs.lines(MAX_INDEXES)));
-        lines.addAll(evidence(run, violated.getFirst(), MAX_LINES - lines.size() - end.size()));
-        run.nodeReport()
+        explained.chosenLogs().ifPresent(logs -> lines.addAll(logs.lines(MAX_INDEXES)));
+        lines.addAll(evidence(run, explained, MAX_LINES - lines.size() - end.size()));
+        explained
+                .nodeReport()
                 .ifPresent(nodes -> {
                     addPart(lines, NodeReport.HEADING, nodes.briefStateLines());
                     int room = MAX_LINES_WITH_NODES - 1 - lines.size() - end.size();
@@ -79,7 +91,7 @@ public final class BriefReport {
                 });
         lines.addAll(end);
         // The rows belong to the sentence, which would wrap over as many lines with them.
-        RowTable.of(run).ifPresent(table -> lines.addAll(1, table.lines()));
+        explained.offendingRows().ifPresent(table -> lines.addAll(1, table.lines()));
         return lines.stream()
                 .map(line -> Printable.line(line) + "\n")
                 .collect(Collectors.joining());
@@ -143,15 +155,22 @@ public final class BriefReport {
         return notes.stream().map(note -> "Note: " + note).toList();
     }
 
-    private static List<String> evidence(ReportedRun run, Finding finding, int maxLines) {
-        ChosenViolation violation = run.violation().orElseThrow();
+    private static List<String> evidence(ReportedRun run, Explanation explained, int maxLines) {
+        ChosenViolation violation = explained.violation();
+        Finding finding = violation.finding;
         // The lanes of an application have the operations that matter, and its headline has what
         // the check read.
         boolean hasLanes =
-                run.isApplication() && run.requestLanes().isPresent() && !run.hasReplicas();
+                run.data().isApplication()
+                        && run.requestLanes().isPresent()
+                        && !explained.requests().hasReplicas();
         List<Integer> candidates =
                 hasLanes
-                        ? run.suspects().stream().map(Operation::index).distinct().sorted().toList()
+                        ? explained.trail().suspects().stream()
+                                .map(Operation::index)
+                                .distinct()
+                                .sorted()
+                                .toList()
                         : violation.named.operations();
         List<Integer> operations =
                 hasLanes
@@ -159,7 +178,7 @@ public final class BriefReport {
                         : violation.named.operations(MAX_OPERATIONS);
         int skipped = candidates.size() - operations.size();
         List<NodeFact> facts =
-                run.nodeReport().isPresent() ? violation.ownFacts() : violation.nodeFacts;
+                explained.nodeReport().isPresent() ? violation.ownFacts() : violation.nodeFacts;
         if (finding.check().equals("invariants") && facts.size() > MIN_LOG_LINES) {
             // The lines of an observer end with the step that broke the rule.
             skipped += facts.size() - MIN_LOG_LINES;
@@ -171,7 +190,9 @@ public final class BriefReport {
         run.requestLanes()
                 .ifPresent(lanes ->
                         rows.addAll(
-                                run.hasReplicas() ? rows.size() : operations.size(),
+                                explained.requests().hasReplicas()
+                                        ? rows.size()
+                                        : operations.size(),
                                 lanes.lines(room)));
         if (rows.isEmpty()) {
             return List.of();

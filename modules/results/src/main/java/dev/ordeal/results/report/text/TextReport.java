@@ -1,9 +1,12 @@
 package dev.ordeal.results.report.text;
 
-import static dev.ordeal.results.report.Descriptions.at;
-import static dev.ordeal.results.report.Descriptions.count;
-import static dev.ordeal.results.report.Descriptions.cut;
-import static dev.ordeal.results.report.Descriptions.span;
+import dev.ordeal.results.record.Secrets;
+import dev.ordeal.results.report.cause.Explanation;
+import dev.ordeal.results.report.summary.Story;
+import static dev.ordeal.results.report.words.Descriptions.at;
+import static dev.ordeal.results.report.words.Descriptions.count;
+import static dev.ordeal.results.report.words.Descriptions.cut;
+import static dev.ordeal.results.report.words.Descriptions.span;
 
 import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Evidence;
@@ -21,10 +24,10 @@ import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.sufficiency.FaultCounts;
 import dev.ordeal.results.record.RunFacts;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.Lists;
+import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.report.words.Lists;
 import dev.ordeal.results.report.ReportedRun;
-import dev.ordeal.results.report.TextTable;
+import dev.ordeal.results.report.words.TextTable;
 import dev.ordeal.results.report.advice.UncheckedErrors;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.findings.LongestOrder;
@@ -33,10 +36,9 @@ import dev.ordeal.results.report.nodes.LogComparison;
 import dev.ordeal.results.report.nodes.LogExcerpt;
 import dev.ordeal.results.report.nodes.MessageDiagram;
 import dev.ordeal.results.report.nodes.NodeReport;
-import dev.ordeal.results.report.requests.RowTable;
 import dev.ordeal.results.report.requests.SerialColumns;
-import dev.ordeal.results.report.summary.Cause;
-import dev.ordeal.results.report.summary.Figures;
+import dev.ordeal.results.report.cause.Cause;
+import dev.ordeal.results.report.data.Figures;
 import dev.ordeal.results.report.summary.FindingCard;
 import dev.ordeal.results.report.summary.StatusCounts;
 import dev.ordeal.results.report.summary.StrikeReport;
@@ -86,8 +88,8 @@ public final class TextReport {
     private TextReport(ReportedRun run) {
         history = run.history();
         writers = run::otherWriters;
-        caller = run::caller;
-        timeOfFact = run::timeOf;
+        caller = run.data()::caller;
+        timeOfFact = run.data()::timeOf;
     }
 
     /// The whole text, with a line feed at its end.
@@ -98,16 +100,21 @@ public final class TextReport {
             History history,
             List<NodeStreams> nodes,
             Judgement judgement) {
-        return new ReportedRun(facts, history, nodes, judgement).text();
+        return of(new ReportedRun(facts, history, nodes, judgement));
     }
 
+    /// Returns the whole text, with its secrets masked.
     public static String of(ReportedRun run) {
+        return Secrets.KNOWN.masked(describe(run));
+    }
+
+    private static String describe(ReportedRun run) {
         Judgement judgement = run.judgement();
         Verdict verdict = judgement.verdict();
         TextReport report = new TextReport(run);
         report.line(verdict.label().toUpperCase(Locale.ROOT) + ": " + FindingCard.sentence(run));
-        run.cause()
-                .flatMap(any -> RowTable.of(run))
+        run.explanation()
+                .flatMap(Explanation::offendingRows)
                 .ifPresent(table -> table.lines().forEach(report::line));
         run.facts().ifPresent(facts -> facts.reservations().forEach(report::note));
         Findings.listLimits(judgement).forEach(report::line);
@@ -117,27 +124,35 @@ public final class TextReport {
         run.notes().forEach(report::note);
         SerialColumns.allOf(judgement)
                 .forEach(columns -> report.part(SerialColumns.HEADING, columns.lines(MAX_FACTS)));
-        run.cause()
+        run.explanation()
+                .map(Explanation::cause)
                 .ifPresent(cause ->
                         report.part(
                                 cause.claim().isEmpty() ? Cause.HEADING : "Tested cause",
                                 cause.lines().stream().map("  "::concat).toList()));
         report.evidence(judgement);
-        run.nodeReport()
+        run.explanation()
+                .flatMap(Explanation::nodeReport)
                 .ifPresent(nodes -> {
                     report.part(NodeReport.HEADING, nodes.stateLines());
                     report.part(LogExcerpt.HEADING, nodes.excerpt().lines());
                 });
-        run.logComparison()
+        run.explanation()
+                .flatMap(Explanation::logComparison)
                 .ifPresent(logs -> report.part(LogComparison.HEADING, logs.lines(MAX_FACTS)));
-        run.telling().ifPresent(story -> report.part("What happened", story.course()));
-        run.diagram(MAX_MESSAGES).ifPresent(report::messages);
+        Story.of(run).ifPresent(story -> report.part("What happened", story.course()));
+        run.violation()
+                .filter(violation -> violation.hasMoment)
+                .flatMap(violation -> MessageDiagram.of(run.data(), violation, MAX_MESSAGES))
+                .ifPresent(report::messages);
         report.checks(judgement);
         report.part(MistakeTable.HEADING, MistakeTable.of(judgement).lines());
         report.part(StatusCounts.HEADING, StatusCounts.of(run.history()).lines());
-        report.strikes(run.timeline.strikes(), verdict);
-        report.figures(run.figures, run.timeline.okPerSecond(run.history()));
-        run.facts().ifPresent(facts -> report.commands(facts, verdict, run.commandForProcesses()));
+        report.strikes(run.data().timeline.strikes(), verdict);
+        report.figures(run.data().figures, run.data().timeline.okPerSecond(run.history()));
+        run.facts()
+                .ifPresent(
+                        facts -> report.commands(facts, verdict, run.data().commandForProcesses()));
         return report.print();
     }
 

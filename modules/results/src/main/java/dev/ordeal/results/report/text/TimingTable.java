@@ -8,7 +8,7 @@ import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.RunFacts;
-import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.timeline.NodeTimelines;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.util.ArrayList;

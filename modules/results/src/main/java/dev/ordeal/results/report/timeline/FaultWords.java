@@ -1,6 +1,6 @@
 package dev.ordeal.results.report.timeline;
 
-import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.words.Descriptions;
 
 /// Says what a fault does, in words that need no knowledge of our names for faults.
 public record FaultWords(Timeline.Strike strike, boolean isPast) {

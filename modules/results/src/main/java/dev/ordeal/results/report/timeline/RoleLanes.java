@@ -1,7 +1,7 @@
 package dev.ordeal.results.report.timeline;
 
 import dev.ordeal.checker.commit.NodeEvent;
-import dev.ordeal.results.report.Lists;
+import dev.ordeal.results.report.words.Lists;
 import dev.ordeal.results.report.timeline.NodeTimelines.Span;
 import java.util.ArrayList;
 import java.util.List;

@@ -12,7 +12,7 @@ import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.reach.Goal;
 import dev.ordeal.checker.reach.StrikeImpact;
 import dev.ordeal.checker.reach.StrikeRecord;
-import dev.ordeal.results.report.Lists;
+import dev.ordeal.results.report.words.Lists;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

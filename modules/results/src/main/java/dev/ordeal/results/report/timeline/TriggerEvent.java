@@ -1,6 +1,6 @@
 package dev.ordeal.results.report.timeline;
 
-import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

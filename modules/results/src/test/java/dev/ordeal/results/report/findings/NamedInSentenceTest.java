@@ -1,5 +1,6 @@
 package dev.ordeal.results.report.findings;
 
+import dev.ordeal.results.report.text.BriefReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.report.LoggedRun;
@@ -54,9 +55,9 @@ final class NamedInSentenceTest {
                         .results()
                         .map(MatchResult::group)
                         .toList();
-        assertThat(named).as(reported.brief()).contains("process " + process);
+        assertThat(named).as(BriefReport.of(reported)).contains("process " + process);
         for (String caller : named) {
-            assertThat(reported.brief()).contains("  " + caller + " on n1");
+            assertThat(BriefReport.of(reported)).contains("  " + caller + " on n1");
             assertThat(TextReport.ofHistory(reported.history(), reported.judgement()))
                     .contains("  " + caller + " on n1");
             assertThat(run.directory.bugReport()).content().contains("| `" + caller + "` |");

@@ -12,7 +12,7 @@ import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.RunDirectory;
-import dev.ordeal.results.report.Descriptions;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.Guidance;
 import dev.ordeal.results.report.Page;
 import dev.ordeal.results.report.ReportedRun;

@@ -78,7 +78,7 @@ public final class ReportSectionTest {
                         "\\{\"name\":\"reads-per-node\",\"data\":\\[\\[\"n1\",\\d+],\\[\"n2\",\\d+]");
         assertThat(page.indexOf("id=\"reads-per-node\""))
                 .isGreaterThan(page.indexOf("id=\"text\""));
-        assertThat(ReportSections.all()).noneMatch(ReadsPerNode.class::isInstance);
+        assertThat(ReportSections.all("")).noneMatch(ReadsPerNode.class::isInstance);
     }
 
     @Test

@@ -1,5 +1,8 @@
 package dev.ordeal.results.report.nodes;
 
+import dev.ordeal.results.report.rows.TimelineRows;
+import dev.ordeal.results.report.summary.Story;
+import dev.ordeal.results.report.text.TextReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.record.RunDirectory;
@@ -52,7 +55,7 @@ public final class MessageDiagramTest {
 
     @Test
     void theTerminalDrawsTheMessagesOfTheEvidenceWithTheirAnswers() throws IOException {
-        assertThat(run(folder, MESSAGES).text())
+        assertThat(TextReport.of(run(folder, MESSAGES)))
                 .contains(
                         """
                         Messages around the evidence (6 of the 8 messages of that time)
@@ -85,14 +88,14 @@ public final class MessageDiagramTest {
                 """;
         ReportedRun run = run(folder, late);
 
-        assertThat(run.text())
+        assertThat(TextReport.of(run))
                 .containsSubsequence(
                         "Messages around the evidence",
                         "n2→n1 [late until 0.9400 s]: copy x v1",
                         "n2→n1 [overtakes the message of 0.0020 s]: copy x v2",
                         "n2→n3: copy x v2",
                         "0.9400 s  ── n2→n1: the message of 0.0020 s arrives 938 ms late, overtaken by 3 messages to n1");
-        assertThat(String.join("\n", run.story()))
+        assertThat(String.join("\n", Story.linesOf(run)))
                 .containsSubsequence("n2→n1 is late: copy x v1", "arrives 938 ms late");
         assertThat(TimelineRows.of(run).rows())
                 .filteredOn(row -> row.at() == 940_000_000)
@@ -103,7 +106,7 @@ public final class MessageDiagramTest {
     @Test
     void aFloodOfMessagesLeavesRoomForThoseOfTheEvidence() throws IOException {
         String idle = MESSAGES.lines().findFirst().orElseThrow().replace("600", "900") + "\n";
-        String text = run(folder, idle.repeat(5_000) + MESSAGES.split("\n", 2)[1]).text();
+        String text = TextReport.of(run(folder, idle.repeat(5_000) + MESSAGES.split("\n", 2)[1]));
         assertThat(text).contains("set x v2", "copy x v2", "of the 5,007 messages");
         assertThat(text.lines().filter(line -> line.endsWith("idle"))).hasSize(1);
     }
@@ -114,21 +117,22 @@ public final class MessageDiagramTest {
                 """
                 {"sent":990000000,"arrived":990300000,"from":"n3","fromPort":40005,"to":"n1","toPort":9000,"bytes":9,"text":"late x v2"}
                 """;
-        assertThat(run(folder, MESSAGES + late).text()).contains("n3→n1: late x v2");
+        assertThat(TextReport.of(run(folder, MESSAGES + late))).contains("n3→n1: late x v2");
     }
 
     @Test
     void itSaysIfTheRecordLacksMessagesOfThatTime() throws IOException {
         String gap = MESSAGES.replaceFirst("\n", "\n{\"leftOut\":7}\n");
-        assertThat(run(folder, gap).text()).contains("the record of this long run lacks others");
+        assertThat(TextReport.of(run(folder, gap)))
+                .contains("the record of this long run lacks others");
     }
 
     @Test
     void aRecordWithoutMessagesOrWithDamagedOnesHasNoDiagram() throws IOException {
-        assertThat(reported(folder, VIRTUAL).text()).doesNotContain("Messages around");
+        assertThat(TextReport.of(reported(folder, VIRTUAL))).doesNotContain("Messages around");
         for (String damage :
                 List.of("{\"sent\":9", "null", "{\"from\":null,\"to\":null,\"text\":null}")) {
-            assertThat(run(folder, MESSAGES + damage).text())
+            assertThat(TextReport.of(run(folder, MESSAGES + damage)))
                     .contains("What happened")
                     .doesNotContain("Messages around");
         }
@@ -144,7 +148,7 @@ public final class MessageDiagramTest {
                 node.resolve("node.log.times"),
                 "901200000 %s\n902000000 %s\n"
                         .formatted(received.length(), (received + sent).length()));
-        assertThat(reported(folder, StoryTest.facts(null)).text())
+        assertThat(TextReport.of(reported(folder, StoryTest.facts(null))))
                 .contains("   0.9012 s  o────>  n2→n3: Append of term 2\n");
     }
 }

@@ -1,5 +1,7 @@
 package dev.ordeal.results.report.nodes;
 
+import dev.ordeal.results.report.text.TextReport;
+import dev.ordeal.results.report.text.BriefReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.record.TriageNotes;
@@ -32,7 +34,7 @@ final class NodeReportTest {
     /// The first screen and `finding.md`, without the padding of their tables.
     private List<String> texts(String cluster, String check) throws IOException {
         return Stream.of(
-                        run.report(cluster, check).brief(),
+                        BriefReport.of(run.report(cluster, check)),
                         Files.readString(run.directory.bugReport()))
                 .map(text -> text.replaceAll(" +", " "))
                 .toList();
@@ -193,7 +195,7 @@ final class NodeReportTest {
             run.operation(300, "n2", "read", 7);
         }
 
-        String brief = run.report("virtual", REGISTER).brief();
+        String brief = BriefReport.of(run.report("virtual", REGISTER));
 
         assertThat(brief.contains("No read ever returned a value, although 6 came after"))
                 .isEqualTo(!hasValue);
@@ -241,7 +243,7 @@ final class NodeReportTest {
         run.nemesis(end, "pause", second + "'heal'");
         run.nemesis(195, "pause", first + "'heal'");
 
-        String brief = run.report("virtual", REGISTER).brief();
+        String brief = BriefReport.of(run.report("virtual", REGISTER));
 
         assertThat(brief).contains("2 faults came before the violation");
         assertThat(brief.lines().filter(line -> line.contains("was paused"))).hasSize(listed);
@@ -251,13 +253,13 @@ final class NodeReportTest {
     @Test
     void faultsAtOtherNodesAreListedOnlyIfShrinkingKeptThem() throws IOException {
         run.withStaleRead().withFastClock().strike(280, "pause", "one", "n3");
-        assertThat(run.report("virtual", REGISTER).brief())
+        assertThat(BriefReport.of(run.report("virtual", REGISTER)))
                 .contains(
                         "2 faults came before the violation; 1 hit n1 or n2:",
                         "ran at 6.00 times its speed, and got 0.05 s ahead")
                 .doesNotContain("paused");
         TriageNotes.NONE.ofShrunkPlan().write(run.directory);
-        assertThat(run.report("virtual", REGISTER).brief()).contains("n3 was paused");
+        assertThat(BriefReport.of(run.report("virtual", REGISTER))).contains("n3 was paused");
     }
 
     @ParameterizedTest
@@ -267,7 +269,7 @@ final class NodeReportTest {
         run.withStaleRead()
                 .nemesis(249, "strike-start", "'id':250,'leader':'n1','hitsLeader':" + hitsLeader);
         run.strike(250, "kill", "leader", node);
-        assertThat(run.report("virtual", REGISTER).text()).contains(name + ": " + node);
+        assertThat(TextReport.of(run.report("virtual", REGISTER))).contains(name + ": " + node);
     }
 
     @Test
@@ -307,7 +309,7 @@ final class NodeReportTest {
         run.message(51, "n1", "n3", "beat");
         run.message(301, "n2", "ordeal", "HTTP/1.1 307 Temporary Redirect");
         run.message(304, "n3", "ordeal", "HTTP/1.1 200 OK");
-        assertThat(run.report("virtual", REGISTER).brief())
+        assertThat(BriefReport.of(run.report("virtual", REGISTER)))
                 .contains("n3 answered #2 (read k → 7) on its own");
     }
 

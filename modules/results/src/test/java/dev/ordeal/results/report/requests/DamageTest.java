@@ -1,5 +1,7 @@
 package dev.ordeal.results.report.requests;
 
+import dev.ordeal.results.report.text.TextReport;
+import dev.ordeal.results.report.text.BriefReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.record.RunDirectory;
@@ -75,7 +77,7 @@ public final class DamageTest {
         ReportedRun run =
                 report(TracedRun.ofSeatSoldTwice("concert-1").withFault("pause one", 120, 150));
 
-        assertThat(run.brief())
+        assertThat(BriefReport.of(run))
                 .containsSubsequence(
                         "No cause was tested.",
                         "Of the run's 2 faults, 1 was in force during these calls:",
@@ -92,14 +94,14 @@ public final class DamageTest {
                             concert-1  3
                         """)
                 .doesNotContain("It fails if", "paused");
-        assertThat(run.text()).doesNotContain("process 1260");
+        assertThat(TextReport.of(run)).doesNotContain("process 1260");
     }
 
     @Test
     void aTestedCauseHasItsWindowAndItsCounts() throws IOException {
         tested("seats", 0).write(new RunDirectory(folder));
 
-        assertThat(report(TracedRun.ofSeatSoldTwice("concert-1")).brief())
+        assertThat(BriefReport.of(report(TracedRun.ofSeatSoldTwice("concert-1"))))
                 .containsSubsequence(
                         "It fails if a second `buy` runs after `SELECT seats` and before `INSERT seats` of the first. At the call just before and the 4 calls just after, it does not.",
                         "unchanged 2 of 2; without the fault 0 of 1",
@@ -120,7 +122,7 @@ public final class DamageTest {
                 .write(new RunDirectory(folder));
         TracedRun run = new TracedRun(1, 2).withFault("kill one after \\\"call COMMIT\\\"", 30, 31);
 
-        assertThat(report(run).brief())
+        assertThat(BriefReport.of(report(run)))
                 .contains("It fails if web is killed after `COMMIT` of `buy`. Without that fault");
     }
 
@@ -128,21 +130,21 @@ public final class DamageTest {
     void experimentsAboutAnotherCheckOrThatFailWithoutTheFaultProveNothing() throws IOException {
         for (TestedCause tested : List.of(tested("payments", 0), tested("seats", 1))) {
             tested.write(new RunDirectory(folder));
-            assertThat(report(TracedRun.ofSeatSoldTwice("concert-1")).brief())
+            assertThat(BriefReport.of(report(TracedRun.ofSeatSoldTwice("concert-1"))))
                     .doesNotContain("It fails if");
         }
         Files.writeString(folder.resolve("cause.json"), "{\"check\":");
-        assertThat(report(TracedRun.ofSeatSoldTwice("concert-1")).brief())
+        assertThat(BriefReport.of(report(TracedRun.ofSeatSoldTwice("concert-1"))))
                 .contains("No cause was tested.");
     }
 
     @Test
     void theRecordOfATriageBeginsWithItsCheck() throws IOException {
         TracedRun run = TracedRun.ofSeatSoldTwice("concert-1").alsoViolating("payments");
-        assertThat(report(run).brief()).startsWith("VIOLATED: seats");
+        assertThat(BriefReport.of(report(run))).startsWith("VIOLATED: seats");
 
         TriageNotes.NONE.withCheck("payments").write(new RunDirectory(folder));
-        assertThat(run.report(folder, "seats").brief())
+        assertThat(BriefReport.of(run.report(folder, "seats")))
                 .startsWith("VIOLATED: payments")
                 .contains("Also violated: seats");
     }
@@ -185,7 +187,7 @@ public final class DamageTest {
                         .withStuckPurchase()
                         .report(folder, "no answer");
 
-        assertThat(run.brief()).contains("no `buy` succeeded");
-        assertThat(run.brief().contains("keeps its locks")).isEqualTo(isBlamed);
+        assertThat(BriefReport.of(run)).contains("no `buy` succeeded");
+        assertThat(BriefReport.of(run).contains("keeps its locks")).isEqualTo(isBlamed);
     }
 }

@@ -1,5 +1,7 @@
 package dev.ordeal.results.report.requests;
 
+import dev.ordeal.results.report.text.TextReport;
+import dev.ordeal.results.report.text.BriefReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.report.ReportedRun;
@@ -22,7 +24,7 @@ final class RequestLanesTest {
 
     /// The operation of each exchange, with `?` for a guess.
     private String links(TracedRun run) throws IOException {
-        return run.report(folder, "sold twice").traces().all().stream()
+        return run.report(folder, "sold twice").data().traces().all().stream()
                 .map(span -> span.operation() + (span.isGuess() ? "?" : ""))
                 .collect(Collectors.joining(" "));
     }
@@ -182,7 +184,12 @@ final class RequestLanesTest {
         TracedRun traced = new TracedRun(1, 2);
         traced.query(30, 40, "web", 1, "SELECT users WHERE id = 't0ken-of-the-buyer'", "no rows");
         ReportedRun run = traced.report(folder, "t0ken-of-the-buyer bought twice");
-        assertThat(List.of(run.text(), run.brief(), HtmlReport.of(run), JUnitReport.of(run)))
+        assertThat(
+                        List.of(
+                                TextReport.of(run),
+                                BriefReport.of(run),
+                                HtmlReport.of(run),
+                                JUnitReport.of(run)))
                 .allMatch(text -> text.contains("*** bought twice") && !text.contains("t0ken"));
     }
 }

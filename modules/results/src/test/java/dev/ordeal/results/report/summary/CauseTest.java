@@ -1,5 +1,6 @@
 package dev.ordeal.results.report.summary;
 
+import dev.ordeal.results.report.text.TextReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.Evidence;
@@ -18,7 +19,7 @@ import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.SampleRun;
 import dev.ordeal.results.report.TinyRun;
 import dev.ordeal.results.report.findings.Findings;
-import dev.ordeal.results.report.nodes.TimelineRowsTest;
+import dev.ordeal.results.report.rows.TimelineRowsTest;
 import dev.ordeal.results.report.text.BriefReport;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -158,12 +159,16 @@ final class CauseTest {
         assertThat(Findings.evidence(reported.judgement().violated().getFirst()).getFirst().kind())
                 .as("what the id of the bug is made of")
                 .isEqualTo(kind);
-        assertThat(ReportedRun.in(run, facts, recorded, List.of(), reported.judgement()).brief())
+        assertThat(
+                        BriefReport.of(
+                                ReportedRun.in(
+                                        run, facts, recorded, List.of(), reported.judgement())))
                 .as("reported again")
-                .isEqualTo(reported.brief());
-        assertThat(reported.text()).doesNotContain("proves nothing", "run longer");
-        assertThat(reported.brief().lines()).hasSizeLessThanOrEqualTo(BriefReport.MAX_LINES);
-        return reported.brief();
+                .isEqualTo(BriefReport.of(reported));
+        assertThat(TextReport.of(reported)).doesNotContain("proves nothing", "run longer");
+        assertThat(BriefReport.of(reported).lines())
+                .hasSizeLessThanOrEqualTo(BriefReport.MAX_LINES);
+        return BriefReport.of(reported);
     }
 
     @Test

@@ -287,6 +287,6 @@ public final class StoryTest {
 
     private static List<String> tellStory(
             RunFacts facts, History history, List<NodeStreams> nodes, Judgement judgement) {
-        return new ReportedRun(facts, history, nodes, judgement).story();
+        return Story.linesOf(new ReportedRun(facts, history, nodes, judgement));
     }
 }

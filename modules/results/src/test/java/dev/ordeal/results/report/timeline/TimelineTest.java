@@ -7,7 +7,7 @@ import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.results.report.TinyRun;
-import dev.ordeal.results.report.summary.Figures;
+import dev.ordeal.results.report.data.Figures;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

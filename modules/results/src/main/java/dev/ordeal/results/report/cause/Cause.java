@@ -1,15 +1,16 @@
-package dev.ordeal.results.report.summary;
+package dev.ordeal.results.report.cause;
 
-import static dev.ordeal.results.report.Descriptions.at;
+import dev.ordeal.results.report.requests.RequestReport;
+import dev.ordeal.results.report.requests.RequestTrail;
+import dev.ordeal.results.report.data.RunData;
+import static dev.ordeal.results.report.words.Descriptions.at;
 
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RelevantLogLines;
-import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.VersionsAlone;
-import dev.ordeal.results.report.Descriptions;
-import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.findings.LocalAnswers;
 import dev.ordeal.results.report.findings.LogDamage;
@@ -50,9 +51,10 @@ public record Cause(
     private static final int MAX_LOG_LINES = 3;
     private static final int MAX_LOG_LINE = 160;
 
-    public static Cause of(RunFacts facts, ReportedRun run, ChosenViolation violation) {
-        Damage damage = run.damage();
-        List<Timeline.Strike> strikes = strikesBefore(run, violation);
+    static Cause of(RunData run, ChosenViolation violation, RequestReport requests) {
+        RequestTrail trail = requests.trail();
+        Damage damage = trail.damage();
+        List<Timeline.Strike> strikes = strikesBefore(run, violation, trail);
         boolean isMinimal = violation.needsEachFault(run.triage());
         boolean isNarrowed = damage.isComplete() && !isMinimal;
         List<Timeline.Strike> candidates =
@@ -62,8 +64,8 @@ public record Cause(
         PowerFailures power = new PowerFailures(run);
         LogDamage logDamage = new LogDamage(run, violation);
         ListedFaults chosen =
-                !run.hasReplicas() || isNarrowed
-                        ? ListedFaults.nearDamage(run, violation, candidates)
+                !requests.hasReplicas() || isNarrowed
+                        ? ListedFaults.nearDamage(run, violation, damage, candidates)
                         : ListedFaults.atNodes(run, violation, candidates);
         List<String> faults =
                 chosen.shown().stream()
@@ -80,43 +82,46 @@ public record Cause(
                                                         power.losses(strike))))
                         .toList();
         return new Cause(
-                run.proof()
+                trail.proof()
                         .flatMap(Proof::claim)
-                        .or(() -> run.serialEpisode().map(SerialEpisode::claim))
+                        .or(() -> trail.serialEpisode().map(SerialEpisode::claim))
                         .map(Printable::line)
                         .orElse(""),
-                basis(run),
-                observations(run, violation),
-                run.serialEpisode().isPresent()
+                basis(run, trail),
+                observations(run, violation, requests),
+                trail.serialEpisode().isPresent()
                         ? leadOfEpisode(strikes)
                         : candidates.size() < strikes.size()
                                 ? leadOfDamage(candidates.size(), strikes.size())
-                                : lead(facts, run, violation, strikes.size(), chosen.remark()),
+                                : lead(run, violation, strikes.size(), chosen.remark()),
                 faults,
-                logs(run));
+                logs(run, damage));
     }
 
     /// A lack of progress began with its first failure. Later faults are left out, unless they may be needed.
-    private static List<Timeline.Strike> strikesBefore(ReportedRun run, ChosenViolation violation) {
-        if (run.serialEpisode().isPresent()) {
-            return run.serialEpisode().get().strikes();
+    private static List<Timeline.Strike> strikesBefore(
+            RunData run, ChosenViolation violation, RequestTrail trail) {
+        if (trail.serialEpisode().isPresent()) {
+            return trail.serialEpisode().get().strikes();
         }
         long damagedNanos = violation.damagedNanos(run);
         List<Timeline.Strike> strikes =
                 run.timeline.struck().stream()
                         .filter(strike -> strike.fromNanos() <= damagedNanos)
                         .toList();
-        return run.failureStreak()
+        return trail.failureStreak()
                 .map(streak ->
-                        strikes.stream().filter(strike -> streak.follows(run, strike)).toList())
+                        strikes.stream()
+                                .filter(strike -> streak.follows(trail.traffic(), strike))
+                                .toList())
                 .filter(earlier -> !earlier.isEmpty() && !run.triage().minimal())
                 .orElse(strikes);
     }
 
-    private static String basis(ReportedRun run) {
-        return run.proof()
+    private static String basis(RunData run, RequestTrail trail) {
+        return trail.proof()
                 .map(Proof::basis)
-                .or(() -> run.serialEpisode().map(SerialEpisode::basis))
+                .or(() -> trail.serialEpisode().map(SerialEpisode::basis))
                 .or(() -> run.versionsAlone().map(VersionsAlone::sentence))
                 .orElse(
                         run.isApplication()
@@ -124,13 +129,15 @@ public record Cause(
                                 : "");
     }
 
-    private static List<String> observations(ReportedRun run, ChosenViolation violation) {
-        LastCalls last = new LastCalls(run, run.damage());
+    private static List<String> observations(
+            RunData run, ChosenViolation violation, RequestReport requests) {
+        RequestTrail trail = requests.trail();
+        LastCalls last = new LastCalls(trail);
         Optional<Silence> silence = last.silence();
         // Who was last would only distract from a tested cause, or from a worker that has stopped.
         boolean isKnown =
-                run.isRace()
-                        || run.proof()
+                trail.isRace()
+                        || trail.proof()
                                 .filter(proof -> proof.hasWindow() || proof.operations.size() > 1)
                                 .isPresent()
                         || silence.isPresent();
@@ -142,12 +149,12 @@ public record Cause(
                                 ? Optional.empty()
                                 : new LocalAnswers(run).sentence(violation),
                         silence.map(Silence::sentence),
-                        isKnown || run.requestLanes().isEmpty()
+                        isKnown || requests.lanes().isEmpty()
                                 ? Optional.empty()
                                 : last.lastTouch());
         return Stream.of(
-                        run.conflictsInWords().stream(),
-                        run.damage().remarks().stream(),
+                        requests.conflictsInWords().stream(),
+                        trail.damage().remarks().stream(),
                         ofNodes.flatMap(Optional::stream))
                 .flatMap(sentences -> sentences)
                 .limit(MAX_OBSERVATIONS)
@@ -155,8 +162,7 @@ public record Cause(
                 .toList();
     }
 
-    private static List<String> logs(ReportedRun run) {
-        Damage damage = run.damage();
+    private static List<String> logs(RunData run, Damage damage) {
         if (!run.isApplication() || damage.isEmpty()) {
             return List.of();
         }
@@ -181,13 +187,12 @@ public record Cause(
     /// Only the shrinker can tell that a fault is needed, or that none is.
     ///
     /// @param earlier the number of faults that began before the violation
-    private static String lead(
-            RunFacts facts, ReportedRun run, ChosenViolation violation, int earlier, String end) {
+    private static String lead(RunData run, ChosenViolation violation, int earlier, String end) {
         int injected = run.timeline.struck().size();
         boolean isTested = violation.needsEachFault(run.triage()) && earlier == injected;
         if (earlier == 0) {
             String network =
-                    facts.cluster().equals("sim")
+                    run.facts().orElseThrow().cluster().equals("sim")
                             ? " The simulated network delays messages even without one."
                             : "";
             if (injected > 0) {

@@ -1,7 +1,7 @@
-package dev.ordeal.results.report.nodes;
+package dev.ordeal.results.report.rows;
 
-import dev.ordeal.results.report.nodes.TimelineRows.Row;
-import dev.ordeal.results.report.nodes.TimelineRows.Source;
+import dev.ordeal.results.report.rows.TimelineRows.Row;
+import dev.ordeal.results.report.rows.TimelineRows.Source;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

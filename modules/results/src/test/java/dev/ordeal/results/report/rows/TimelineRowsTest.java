@@ -1,9 +1,10 @@
-package dev.ordeal.results.report.nodes;
+package dev.ordeal.results.report.rows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.report.SampleRun;
+import dev.ordeal.results.report.nodes.MessageDiagramTest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,6 +1,8 @@
-package dev.ordeal.results.report;
+package dev.ordeal.results.report.findings;
 
-import static dev.ordeal.results.report.Descriptions.cut;
+import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.report.data.RunData;
+import static dev.ordeal.results.report.words.Descriptions.cut;
 
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
@@ -18,9 +20,6 @@ public final class CommonError {
     /// A service may log after it has answered, and Ordeal reads real logs a little later.
     private static final long LATE_NANOS = 100_000_000;
 
-    private static final Pattern MARKUP =
-            Pattern.compile("(?is)\\s*<(!doctype|html|head|body|h1)\\b.*");
-
     /// The line of a stack trace that names the exception, in Python, Java, JavaScript, Ruby and Go.
     private static final Pattern EXCEPTION =
             Pattern.compile(
@@ -29,7 +28,7 @@ public final class CommonError {
     private CommonError() {}
 
     /// Empty unless all failed with the same error, apart from its numbers.
-    public static Optional<String> of(ReportedRun run, List<Operation> operations) {
+    public static Optional<String> of(RunData run, List<Operation> operations) {
         if (operations.isEmpty()
                 || operations.stream()
                         .anyMatch(operation ->
@@ -57,13 +56,8 @@ public final class CommonError {
                 Printable.line(like + "\"" + cut(errors.getLast(), MAX_LENGTH) + "\"" + logged));
     }
 
-    /// An error page says nothing that its status does not.
-    public static String withoutMarkup(String error) {
-        return error.startsWith("HTTP ") ? MARKUP.matcher(error).replaceFirst("") : error;
-    }
-
     /// The first exception that was logged while an operation ran, preferably by its own node.
-    public static Optional<String> logged(ReportedRun run, Operation operation) {
+    public static Optional<String> logged(RunData run, Operation operation) {
         return logged(run.logLines().lines(), operation, run.endOf(operation));
     }
 

@@ -1,4 +1,4 @@
-package dev.ordeal.results.report;
+package dev.ordeal.results.report.words;
 
 import java.util.List;
 

@@ -1,6 +1,6 @@
-package dev.ordeal.results.report.summary;
+package dev.ordeal.results.report.cause;
 
-import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.findings.LogDamage;
 import dev.ordeal.results.report.nodes.NodeMoment;
@@ -32,7 +32,7 @@ record ListedFaults(List<Timeline.Strike> shown, String remark) {
     ///
     /// @param earlier the strikes that began before the violation
     static ListedFaults atNodes(
-            ReportedRun run, ChosenViolation violation, List<Timeline.Strike> earlier) {
+            RunData run, ChosenViolation violation, List<Timeline.Strike> earlier) {
         List<NodeMoment> moments = NodeMoment.allOf(run, violation);
         Set<String> nodes = NodeMoment.nodes(moments);
         nodes.addAll(NodeMoment.nodes(NodeMoment.ofLeaders(run, moments)));
@@ -92,11 +92,11 @@ record ListedFaults(List<Timeline.Strike> shown, String remark) {
 
     /// For an application: the strikes nearest to the calls that did the damage.
     static ListedFaults nearDamage(
-            ReportedRun run, ChosenViolation violation, List<Timeline.Strike> earlier) {
+            RunData run, ChosenViolation violation, Damage damage, List<Timeline.Strike> earlier) {
         return first(
                 MAX_NEAR_DAMAGE,
                 earlier,
-                nearestFirst(run, violation),
+                nearestFirst(run, violation, damage),
                 violation.hasMoment ? NEAREST : ANY,
                 "");
     }
@@ -127,8 +127,7 @@ record ListedFaults(List<Timeline.Strike> shown, String remark) {
 
     /// The final reads of an application come long after the damage, so its faults are chosen by the calls.
     private static Comparator<Timeline.Strike> nearestFirst(
-            ReportedRun run, ChosenViolation violation) {
-        Damage damage = run.damage();
+            RunData run, ChosenViolation violation, Damage damage) {
         if (!run.isApplication() || damage.isEmpty()) {
             return Comparator.comparing(
                             (Timeline.Strike strike) -> Boolean.FALSE.equals(strike.effective()))
@@ -150,8 +149,7 @@ record ListedFaults(List<Timeline.Strike> shown, String remark) {
                 .thenComparingLong(damage::distanceTo);
     }
 
-    private static boolean meets(
-            Timeline.Strike strike, ReportedRun run, ChosenViolation violation) {
+    private static boolean meets(Timeline.Strike strike, RunData run, ChosenViolation violation) {
         return strike.toNanos() >= violation.atNanos
                 || violation.operations.stream()
                         .anyMatch(operation -> run.overlap(strike, operation));

@@ -1,4 +1,4 @@
-package dev.ordeal.results.report;
+package dev.ordeal.results.report.words;
 
 import static java.util.stream.Collectors.joining;
 
@@ -20,6 +20,9 @@ public final class Descriptions {
     private static final int MAX_VALUE = 80;
 
     private static final Pattern PADDING = Pattern.compile("(.)\\1{9,}+");
+
+    private static final Pattern MARKUP =
+            Pattern.compile("(?is)\\s*<(!doctype|html|head|body|h1)\\b.*");
 
     private Descriptions() {}
 
@@ -156,6 +159,11 @@ public final class Descriptions {
     public static String firstLine(String error) {
         return error.startsWith("exit code ")
                 ? error.lines().findFirst().orElseThrow()
-                : CommonError.withoutMarkup(error);
+                : withoutMarkup(error);
+    }
+
+    /// Removes the error page from an HTTP error, because it says nothing that the status does not.
+    public static String withoutMarkup(String error) {
+        return error.startsWith("HTTP ") ? MARKUP.matcher(error).replaceFirst("") : error;
     }
 }

@@ -1,7 +1,11 @@
-package dev.ordeal.results.report.nodes;
+package dev.ordeal.results.report.rows;
 
-import static dev.ordeal.results.report.Descriptions.count;
-import static dev.ordeal.results.report.Descriptions.cut;
+import dev.ordeal.results.report.nodes.LateArrival;
+import dev.ordeal.results.report.nodes.MessageTexts;
+import dev.ordeal.results.report.nodes.MessageDiagram;
+import dev.ordeal.results.report.nodes.MessageChoice;
+import static dev.ordeal.results.report.words.Descriptions.count;
+import static dev.ordeal.results.report.words.Descriptions.cut;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordeal.checker.commit.NodeFact;
@@ -12,7 +16,6 @@ import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RecordedMessage;
 import dev.ordeal.results.record.RecordedMessages;
-import dev.ordeal.results.report.Descriptions;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.findings.Findings;
@@ -43,14 +46,11 @@ public record TimelineRows(
     private static final String CLIENTS = "clients";
     private static final Pattern CLIENT = Pattern.compile("ordeal|program-\\d+");
 
-    /// The record has a dot for each binary byte.
-    private static final Pattern BINARY = Pattern.compile("\\.{4,}");
-
     private static final int EVIDENCE_MESSAGES = 60;
     private static final int MAX_TEXT = 600;
     private static final int MAX_REQUEST = 400;
     private static final String NOISE = "noise";
-    private static final long LATE_NANOS = 20_000_000;
+
     private static final long SILENCE_NANOS = 1_000_000_000;
 
     private static final Source LOGS = new Source("log", "log line", "nodes/*/node.log");
@@ -60,13 +60,15 @@ public record TimelineRows(
     /// @param file with a star for the name of a node
     record Source(String kind, String noun, String file) {}
 
+    /// An event of the run.
+    ///
     /// @param to the receiver of a message; otherwise empty
     /// @param trouble why a message did not simply arrive
     /// @param operation the index of the operation that it serves, if that is known
     /// @param strike the id of the strike that it is about, if any
     /// @param evidence whether it is about the first violation
     @JsonInclude(JsonInclude.Include.NON_EMPTY)
-    record Row(
+    public record Row(
             long at,
             String kind,
             String node,
@@ -76,7 +78,7 @@ public record TimelineRows(
             @Nullable Integer operation,
             @Nullable Integer strike,
             boolean evidence) {
-        Row {
+        public Row {
             text = cut(text, MAX_TEXT);
         }
 
@@ -100,19 +102,19 @@ public record TimelineRows(
     }
 
     public static TimelineRows of(ReportedRun run) {
-        Set<String> nodes = new TreeSet<>(run.messages().nodes());
-        run.lives.forEach(life -> nodes.add(life.node()));
-        run.logLines().lines().forEach(line -> nodes.add(line.node()));
+        Set<String> nodes = new TreeSet<>(run.data().messages().nodes());
+        run.data().lives.forEach(life -> nodes.add(life.node()));
+        run.data().logLines().lines().forEach(line -> nodes.add(line.node()));
         TimelineRows all =
                 new TimelineRows(
                         List.copyOf(nodes),
                         new ArrayList<>(),
                         new ArrayList<>(),
                         new ArrayList<>());
-        NavigableSet<Long> moments = run.moments;
+        NavigableSet<Long> moments = run.moments();
         all.add(faults(run), 200_000, moments, new Source("fault", "fault event", "history.jsonl"));
         // Failures and seen leaders are in the history.
-        String stateFiles = run.lives.isEmpty() ? "history.jsonl" : "nodes/*/events.jsonl";
+        String stateFiles = run.data().lives.isEmpty() ? "history.jsonl" : "nodes/*/events.jsonl";
         all.add(states(run), 200_000, moments, new Source("node", "node event", stateFiles));
         all.add(
                 Stream.concat(messages(run), exchanges(run)),
@@ -163,7 +165,7 @@ public record TimelineRows(
     }
 
     private void noteGaps(ReportedRun run) {
-        RecordedMessages messages = run.messages();
+        RecordedMessages messages = run.data().messages();
         if (messages.gap() > 0 && messages.gap() < messages.all().size()) {
             gaps.add(
                     new RowGap(
@@ -176,21 +178,21 @@ public record TimelineRows(
         if (isSimulated(run) && messages.all().size() >= RecordedMessages.KEPT_BY_SIMULATOR) {
             noteGapsOfSimulator(run);
         }
-        if (messages.gap() >= 0 || run.traces().leftOut() > 0) {
+        if (messages.gap() >= 0 || run.data().traces().leftOut() > 0) {
             leftOut.add(
                     "The record itself lacks the messages from the middle of this long run, so shrink it.");
         }
-        for (RecordedLogs.Unread unread : run.logLines().unread()) {
+        for (RecordedLogs.Unread unread : run.data().logLines().unread()) {
             gaps.add(RowGap.of(LOGS, unread.node(), unread.fromNanos(), unread.toNanos()));
         }
-        if (!run.logLines().unread().isEmpty()) {
+        if (!run.data().logLines().unread().isEmpty()) {
             leftOut.add(
                     "Long logs were read only near the evidence or the faults: see nodes/*/node.log.");
         }
-        if (run.disks().leftOut() > 0) {
+        if (run.data().disks().leftOut() > 0) {
             leftOut.add(
                     "The record lacks %s."
-                            .formatted(Plural.of(run.disks().leftOut(), "early disk call")));
+                            .formatted(Plural.of(run.data().disks().leftOut(), "early disk call")));
         }
         if (run.facts().isPresent() && run.violation().isEmpty()) {
             leftOut.add("Messages and disk calls are shown only for a violation.");
@@ -200,8 +202,8 @@ public record TimelineRows(
     /// Nodes send messages from their first election until the run ends, so a longer time without any was not kept.
     private void noteGapsOfSimulator(ReportedRun run) {
         String text = "the simulator has kept only the messages around the first broken rule";
-        long firstNanos = run.messages().all().getFirst().sentNanos();
-        long lastNanos = run.messages().all().getLast().sentNanos();
+        long firstNanos = run.data().messages().all().getFirst().sentNanos();
+        long lastNanos = run.data().messages().all().getLast().sentNanos();
         if (firstNanos > SILENCE_NANOS) {
             gaps.add(new RowGap("message", "", 0, firstNanos, text));
         }
@@ -223,11 +225,12 @@ public record TimelineRows(
         // visible first.
         long lastEvidenceNanos =
                 run.judgement().violated().stream()
-                        .mapToLong(finding -> run.visible(Findings.evidence(finding).getFirst()))
+                        .mapToLong(finding ->
+                                run.data().visible(Findings.evidence(finding).getFirst()))
                         .max()
                         .orElse(Long.MIN_VALUE);
         List<Row> rows = new ArrayList<>();
-        for (Timeline.Strike strike : run.timeline.strikes()) {
+        for (Timeline.Strike strike : run.data().timeline.strikes()) {
             boolean evidence = strike.skipped() == null && strike.fromNanos() <= lastEvidenceNanos;
             String probes =
                     Objects.requireNonNullElse(
@@ -243,7 +246,7 @@ public record TimelineRows(
                 rows.add(Row.ofStrike(strike.toNanos(), strike, strike.ends(), evidence));
             }
         }
-        for (Disturbance disturbance : run.disturbances) {
+        for (Disturbance disturbance : run.data().disturbances) {
             String text = disturbance.kind().words() + ": " + disturbance.sentence();
             rows.add(new Row(disturbance.fromNanos(), "fault", "", text, false));
         }
@@ -262,7 +265,8 @@ public record TimelineRows(
 
     private static Stream<Row> states(ReportedRun run) {
         List<Row> rows = new ArrayList<>();
-        run.timeline
+        run.data()
+                .timeline
                 .failures()
                 .forEach(failure ->
                         rows.add(
@@ -272,7 +276,7 @@ public record TimelineRows(
                                         failure.node(),
                                         failure.words(),
                                         failure.excuse().isEmpty())));
-        run.lives.stream()
+        run.data().lives.stream()
                 .flatMap(life -> life.events().stream())
                 .forEach(event ->
                         rows.add(
@@ -282,8 +286,8 @@ public record TimelineRows(
                                         event.node(),
                                         event.text(),
                                         isMeanwhile(run, event.atNanos(), event.atNanos()))));
-        for (Timeline.Leader seen : run.timeline.leaders()) {
-            if (run.lives.isEmpty() && seen.leader() != null) {
+        for (Timeline.Leader seen : run.data().timeline.leaders()) {
+            if (run.data().lives.isEmpty() && seen.leader() != null) {
                 rows.add(
                         new Row(
                                 seen.atNanos(),
@@ -297,36 +301,36 @@ public record TimelineRows(
     }
 
     private static Stream<Row> messages(ReportedRun run) {
-        Set<String> nodes = MessageDiagram.nodes(run.messages());
+        Set<String> nodes = MessageDiagram.nodes(run.data().messages());
         boolean isTraced = run.requestLanes().isPresent();
         Set<RecordedMessage> chosen = new HashSet<>();
         Optional<ChosenViolation> located =
                 run.violation().filter(violation -> violation.hasMoment);
         List<LateArrival> late =
-                located.map(violation -> LateArrival.before(violation, run.messages()))
+                located.map(violation -> LateArrival.before(violation, run.data().messages()))
                         .orElse(List.of());
         located.ifPresent(violation ->
                 chosen.addAll(
                         new MessageChoice(
-                                        run.messages().all(),
+                                        run.data().messages().all(),
                                         nodes,
                                         run.facts().orElseThrow().timeoutNanos(),
                                         EVIDENCE_MESSAGES)
                                 .around(violation, late)));
         List<RecordedMessage> ofLate = LateArrival.messagesOf(late);
         Stream<Row> sent =
-                run.messages().all().stream()
+                run.data().messages().all().stream()
                         .filter(message ->
                                 message.trouble() != null
                                         || ofLate.contains(message)
-                                        || !run.traces().covers(message))
+                                        || !run.data().traces().covers(message))
                         .map(message ->
                                 new Row(
                                         message.sentNanos(),
                                         "message",
                                         machine(message.from()),
                                         machine(message.to()),
-                                        text(message),
+                                        MessageTexts.text(message),
                                         trouble(message, late),
                                         null,
                                         null,
@@ -343,21 +347,16 @@ public record TimelineRows(
                 "message",
                 message.from(),
                 message.to(),
-                text(message),
+                MessageTexts.text(message),
                 late.sentence(),
                 null,
                 null,
                 true);
     }
 
-    /// With an ellipsis in place of binary bytes.
-    public static String text(RecordedMessage message) {
-        return BINARY.matcher(MessageDiagram.text(message)).replaceAll("…");
-    }
-
     private static String trouble(RecordedMessage message, List<LateArrival> late) {
         String remark = message.trouble() == null ? LateArrival.remarkOn(message, late) : "";
-        return remark.isEmpty() ? trouble(message) : remark;
+        return remark.isEmpty() ? MessageTexts.trouble(message) : remark;
     }
 
     /// A decoded request and its response stand for their messages.
@@ -368,7 +367,7 @@ public record TimelineRows(
                         .map(Operation::index)
                         .collect(Collectors.toSet());
         List<Row> rows = new ArrayList<>();
-        for (Span span : run.traces().all()) {
+        for (Span span : run.data().traces().all()) {
             RecordedExchange exchange = span.exchange();
             String kind = exchange.isNoise() ? NOISE : "message";
             String from = machine(exchange.from());
@@ -411,19 +410,11 @@ public record TimelineRows(
         return CLIENT.matcher(name).matches() ? CLIENTS : name;
     }
 
-    static String trouble(RecordedMessage message) {
-        String trouble = MessageDiagram.trouble(message);
-        Long arrived = message.arrivedNanos();
-        return trouble.isEmpty() && arrived != null && arrived - message.sentNanos() > LATE_NANOS
-                ? "arrived at " + Descriptions.at(arrived)
-                : trouble;
-    }
-
     private static Stream<Row> logs(ReportedRun run) {
         Set<NodeFact> quoted =
                 new HashSet<>(
                         run.violation().map(violation -> violation.nodeFacts).orElse(List.of()));
-        return run.logLines().lines().stream()
+        return run.data().logLines().lines().stream()
                 .map(line ->
                         new Row(
                                 line.atNanos(),
@@ -437,13 +428,14 @@ public record TimelineRows(
 
     private static Stream<Row> disks(ReportedRun run) {
         boolean losesPower =
-                run.timeline.strikes().stream().anyMatch(strike -> strike.kind().equals("power"));
+                run.data().timeline.strikes().stream()
+                        .anyMatch(strike -> strike.kind().equals("power"));
         List<Operation> operations =
                 run.violation()
                         .filter(violation -> losesPower)
                         .map(ChosenViolation::lastOperations)
                         .orElse(List.of());
-        return run.disks().calls().stream()
+        return run.data().disks().calls().stream()
                 .map(call ->
                         new Row(
                                 call.atNanos(),
@@ -454,6 +446,6 @@ public record TimelineRows(
                                         .anyMatch(operation ->
                                                 call.atNanos() >= operation.invokedNanos()
                                                         && call.atNanos()
-                                                                <= run.endOf(operation))));
+                                                                <= run.data().endOf(operation))));
     }
 }

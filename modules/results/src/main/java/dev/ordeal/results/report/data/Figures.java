@@ -1,4 +1,4 @@
-package dev.ordeal.results.report.summary;
+package dev.ordeal.results.report.data;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import dev.ordeal.checker.history.History;

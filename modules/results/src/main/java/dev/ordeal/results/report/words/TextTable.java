@@ -1,4 +1,4 @@
-package dev.ordeal.results.report;
+package dev.ordeal.results.report.words;
 
 import dev.ordeal.checker.history.Printable;
 import java.util.ArrayList;
