@@ -90,7 +90,7 @@ final class StoredNights {
                         bug.smallest().command(),
                         bug.seeds(),
                         bug.violations())
-                .shownBy(bug.smallest())
+                .shownBy(bug.smallest(), bug.sentence())
                 .with(bug.trail());
     }
 
