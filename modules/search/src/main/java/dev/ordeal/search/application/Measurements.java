@@ -18,6 +18,7 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
+import dev.ordeal.search.coverage.EffectiveStrikes;
 import dev.ordeal.search.coverage.Features;
 import dev.ordeal.search.coverage.RoundResults;
 import dev.ordeal.search.coverage.Transfers;
@@ -33,6 +34,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import java.io.Serializable;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -106,18 +108,14 @@ public record Measurements(
                         .toList();
         return new Measurements(
                 active(history),
-                longestFault(history),
+                longestFault(outcome),
                 services.nodes().stream()
                         .mapToLong(node -> longestUptime(history, node.name()))
                         .max()
                         .orElse(0),
                 timers(outcome.trace().timers(), services),
-                isApplication
-                        ? history.nemesis(NemesisEvent.FaultProbed.class)
-                                .filter(NemesisEvent.FaultProbed::effective)
-                                .map(probe -> probe.fault().id())
-                                .distinct()
-                                .toList()
+                plan.isApplicationTry()
+                        ? List.copyOf(EffectiveStrikes.listIdsIn(outcome))
                         : List.of(),
                 // Temporary files come last, since a grid has room for only so many sites.
                 steps.stream()
@@ -295,21 +293,28 @@ public record Measurements(
         return Math.min(history.endNanos(), seconds * SECOND);
     }
 
-    /// The ways of TCP are no outage, however long they last.
-    private static long longestFault(History history) {
+    /// Returns how long the longest fault lasted; until the end of the history if the try was cut short during it. The ways of TCP are no
+    /// outage, however long they last.
+    private static long longestFault(Outcome outcome) {
+        History history = outcome.history();
         Map<Integer, Long> beganNanos = new HashMap<>();
+        Set<Integer> inForce = new HashSet<>();
         long longest = 0;
         for (NemesisEvent event : history.nemesis()) {
-            if (event instanceof NemesisEvent.FaultInjected struck) {
+            if (event instanceof NemesisEvent.FaultInjected struck
+                    && !struck.fault().kind().equals("tcp")) {
                 beganNanos.put(struck.fault().id(), struck.timeNanos());
-            } else if (event instanceof NemesisEvent.FaultLifted lifted
-                    && !lifted.fault().kind().equals("tcp")) {
-                longest =
-                        Math.max(
-                                longest,
-                                lifted.timeNanos()
-                                        - beganNanos.getOrDefault(
-                                                lifted.fault().id(), lifted.timeNanos()));
+                inForce.add(struck.fault().id());
+            } else if (event instanceof NemesisEvent.FaultLifted lifted) {
+                inForce.remove(lifted.fault().id());
+                long began = beganNanos.getOrDefault(lifted.fault().id(), lifted.timeNanos());
+                longest = Math.max(longest, lifted.timeNanos() - began);
+            }
+        }
+        if (outcome.cut() != null) {
+            beganNanos.keySet().retainAll(inForce);
+            for (long began : beganNanos.values()) {
+                longest = Math.max(longest, history.endNanos() - began);
             }
         }
         return longest;

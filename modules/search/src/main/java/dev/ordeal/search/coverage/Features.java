@@ -51,12 +51,9 @@ public final class Features {
         seen.addTwins(outcome.trace().events());
         seen.addPairs(outcome.trace().events(), kind -> kind.startsWith(Event.LOG + " "));
         seen.addPairs(outcome.trace().events(), Event::isOfDisk);
-        history.nemesis(NemesisEvent.FaultProbed.class)
-                .filter(NemesisEvent.FaultProbed::effective)
-                .forEach(probe ->
-                        seen.add(
-                                Feature.ofFault(probe.fault().kind(), probe.fault().variant()),
-                                NO_TIME));
+        EffectiveStrikes.listIn(outcome)
+                .forEach(
+                        fault -> seen.add(Feature.ofFault(fault.kind(), fault.variant()), NO_TIME));
         if (history.nemesis(NemesisEvent.LeaderSeen.class)
                         .map(NemesisEvent.LeaderSeen::leader)
                         .filter(Objects::nonNull)

@@ -1,6 +1,5 @@
 package dev.ordeal.search.coverage;
 
-import dev.ordeal.checker.history.NemesisEvent.FaultProbed;
 import dev.ordeal.checker.history.NemesisEvent.FaultSkipped;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.cluster.Timing;
@@ -29,12 +28,7 @@ public record RoundResults(List<String> struck, List<String> late, List<Activity
         if (rounds.stream().allMatch(round -> round.purpose().isEmpty())) {
             return Optional.empty();
         }
-        Set<Integer> effective =
-                outcome.history()
-                        .nemesis(FaultProbed.class)
-                        .filter(FaultProbed::effective)
-                        .map(probe -> probe.fault().id())
-                        .collect(Collectors.toSet());
+        Set<Integer> effective = EffectiveStrikes.listIdsIn(outcome);
         Set<Integer> overdue =
                 outcome.history()
                         .nemesis(FaultSkipped.class)

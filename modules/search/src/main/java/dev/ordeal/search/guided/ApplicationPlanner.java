@@ -251,6 +251,10 @@ final class ApplicationPlanner {
                 : List.of();
     }
 
+    boolean isSerial(int index) {
+        return assignments.get(index) instanceof OfSerialCheck;
+    }
+
     /// Takes only the anomalies of a serial try.
     void noteAnomalies(int index, SerialLesson lesson) {
         if (serial != null && assignments.get(index) instanceof OfSerialCheck(var turn)) {

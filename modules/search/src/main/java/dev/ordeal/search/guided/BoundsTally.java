@@ -33,11 +33,10 @@ final class BoundsTally {
     private long longestFaultNanos;
     private long longestUptimeNanos;
 
-    void add(Observation seen, List<Combination> struck) {
+    void add(Observation seen) {
         activeNanos += seen.activeNanos();
         Measurements measured = seen.measurements();
-        boolean isViolated = seen.result() == ExitCode.VIOLATED;
-        if (!(isViolated || seen.result() == ExitCode.VALID)) {
+        if (!hasVerdict(seen)) {
             return;
         }
         Transfers transfers = Objects.requireNonNullElse(measured.transfers(), Transfers.NONE);
@@ -46,10 +45,21 @@ final class BoundsTally {
         timers.addAll(measured.timers());
         longestFaultNanos = Math.max(longestFaultNanos, measured.longestFaultNanos());
         longestUptimeNanos = Math.max(longestUptimeNanos, measured.longestUptimeNanos());
+    }
+
+    /// Counts the combinations of the grid that a try has struck.
+    void addCombinations(Observation seen, List<Combination> struck) {
+        if (!hasVerdict(seen)) {
+            return;
+        }
         for (Combination cell : struck) {
             tries.merge(cell, 1, Integer::sum);
-            violations.merge(cell, isViolated ? 1 : 0, Integer::sum);
+            violations.merge(cell, seen.result() == ExitCode.VIOLATED ? 1 : 0, Integer::sum);
         }
+    }
+
+    private static boolean hasVerdict(Observation seen) {
+        return seen.result() == ExitCode.VALID || seen.result() == ExitCode.VIOLATED;
     }
 
     void addTrial(StateSizes.Trial trial, Observation seen) {

@@ -30,7 +30,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -193,6 +192,7 @@ public final class Exploration {
             nextIndex = plans.tries();
         }
 
+        plans.countUnlearnedViolations();
         plans.serial().ifPresent(SerialSearch::endTries);
         confirmAnomalies();
         writePage(true);
@@ -434,7 +434,7 @@ public final class Exploration {
         triaged.evaluatedChecks.addAll(result.evaluatedChecks());
         Journal.Line line =
                 new Journal.Line(
-                        plans.delta(isLearned ? seen : seen.with(Map.of())),
+                        plans.delta(isLearned ? seen : seen.withOnlyFaults()),
                         triaged.discoveries,
                         isLearned ? null : index,
                         result.syscalls(),

@@ -113,7 +113,7 @@ final class FirstPass {
                     awaitSurvey(new PassTask.Survey(activity, FIRST_OPERATIONS));
                 } else {
                     plans.rounds()
-                            .findObstacle(activity)
+                            .findObstacle(activity, space.system())
                             .ifPresent(obstacle -> remarkLeftOut(activity, obstacle));
                 }
             }
@@ -305,6 +305,16 @@ final class FirstPass {
                 list.countRun(task.purpose(), isViolated);
             } else {
                 list.countMiss(task.purpose(), task.purpose() + ", which did not take effect");
+            }
+        }
+    }
+
+    /// Counts the experiments that took effect in a violated try from which the search learns nothing else. The others stay pending.
+    void countViolation(int index, Observation seen) {
+        RoundResults results = seen.measurements().rounds();
+        for (PassTask task : tasksByTry.getOrDefault(index, List.of())) {
+            if (results != null && results.struck().contains(task.purpose())) {
+                list.countRun(task.purpose(), /* isViolated= */ true);
             }
         }
     }

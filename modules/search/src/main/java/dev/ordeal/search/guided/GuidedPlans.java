@@ -26,9 +26,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,9 @@ final class GuidedPlans implements PlanSource {
 
     /// The texts of the faults of which a strike has counted.
     private final Set<String> countedNames = new HashSet<>();
+
+    /// By their index, the violated tries that were cut short or came out of order. They run again if the search goes on.
+    private final NavigableMap<Integer, Observation> unlearnedViolations = new TreeMap<>();
 
     /// Whether some valid try has not recorded that.
     private boolean hasUncountedTries;
@@ -264,9 +269,7 @@ final class GuidedPlans implements PlanSource {
                 if (line.unlearnedIndex() == null) {
                     learn(line.lesson(), line.syscalls().total());
                 } else {
-                    // The planner learns nothing from a try that was cut short. But the
-                    // summary must not call the faults of its violation untried.
-                    rememberWhatWasTested(line.lesson().observation());
+                    noteUnlearned(line.unlearnedIndex(), line.lesson().observation());
                 }
                 line.discoveries().stream()
                         .map(Discovery::signature)
@@ -292,6 +295,37 @@ final class GuidedPlans implements PlanSource {
                         .forEach(text -> planner.experiments.remark(Account.Topic.HIDDEN, text));
             }
         }
+    }
+
+    /// Takes a try that was cut short or came out of order. The planner learns nothing from it, because a seed must give the same search on
+    /// a busy machine. But the summary must include what a violated one has tried.
+    private void noteUnlearned(int index, Observation seen) {
+        rememberWhatWasTested(seen);
+        bounds.add(seen);
+        if (seen.result() == ExitCode.VIOLATED) {
+            unlearnedViolations.put(index, seen);
+        }
+    }
+
+    /// Counts the experiments of the violated tries that have not run again. Call it once, after the last try.
+    void countUnlearnedViolations() {
+        ApplicationPlanner application = planner.application;
+        unlearnedViolations
+                .tailMap(tries)
+                .forEach((index, seen) -> {
+                    if (application == null) {
+                        planner.countViolationForFirstPass(index, seen);
+                    } else if (!application.isSerial(index)) {
+                        bounds.addCombinations(seen, application.count(index, seen));
+                    }
+                });
+    }
+
+    /// Whether a fault of this kind took effect in any try.
+    boolean hasTakenEffect(Feature fault) {
+        return featureNumbers.containsKey(fault)
+                || unlearnedViolations.values().stream()
+                        .anyMatch(seen -> seen.behaviours().containsKey(fault));
     }
 
     /// Makes room for a try whose plan is unknown. Nothing tells which experiments it had, so they stay pending.
@@ -345,7 +379,10 @@ final class GuidedPlans implements PlanSource {
     private void measure(int index, Observation seen) {
         rememberWhatWasTested(seen);
         ApplicationPlanner application = planner.application;
-        bounds.add(seen, application == null ? List.of() : application.count(index, seen));
+        bounds.add(seen);
+        if (application != null) {
+            bounds.addCombinations(seen, application.count(index, seen));
+        }
         planner.sizes.findTrial(index).ifPresent(trial -> bounds.addTrial(trial, seen));
         boolean madeNodeCatchUp = planner.makesNodeCatchUp(index);
         Transfers transfers =

@@ -174,6 +174,13 @@ record Observation(
         return with(others);
     }
 
+    /// The same try with only those behaviours that are faults which took effect.
+    Observation withOnlyFaults() {
+        Map<Feature, Long> faults = new LinkedHashMap<>(behaviours);
+        faults.keySet().removeIf(feature -> feature.kind() != Feature.Kind.FAULT);
+        return with(faults);
+    }
+
     Observation measuring(Measurements others) {
         return new Observation(
                 result, cause, sentence, virtualNanos, outageNanos, behaviours, others);

@@ -13,6 +13,8 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Takeover;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.system.Compaction;
+import dev.ordeal.nemesis.system.Leadership;
+import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.coverage.Activity;
 import dev.ordeal.search.coverage.ActivityStep;
@@ -21,8 +23,8 @@ import dev.ordeal.workloads.workload.OperationMix;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /// Plans single rounds for the [FirstPass]. Each activity is caused in the same way for its survey and for its experiments. Where it can,
 /// the load rests during the activity, so that a trigger does not mistake an append for one of its steps.
@@ -62,31 +64,36 @@ record PassRounds(
     }
 
     /// Finds the first of these faults that is on.
-    private Optional<Fault> findFault(String... texts) {
-        return Stream.of(texts)
+    private Optional<Fault> findFault(List<String> texts) {
+        return texts.stream()
                 .flatMap(text -> faults.stream().filter(fault -> fault.text().equals(text)))
                 .findFirst();
     }
 
     /// Finds the crash for the steps of activities. A power failure undoes more than a kill.
     Optional<Fault> findCrash() {
-        return findFault("power one", "kill one");
+        return findFault(List.of("power one", "kill one"));
     }
 
     private Optional<Fault> findRestart() {
-        return findFault("kill one", "power one");
+        return findCause(Activity.RESTART);
     }
 
     /// Finds the fault that causes an activity; empty also if the load alone causes it.
     private Optional<Fault> findCause(Activity activity) {
+        return findFault(listCauses(activity));
+    }
+
+    /// Lists the faults that can cause an activity, the best first.
+    private static List<String> listCauses(Activity activity) {
         return switch (activity) {
-            case APPEND, SNAPSHOT -> Optional.empty();
-            case ELECTION -> findFault("partition leader", "pause leader", "kill leader");
+            case APPEND, SNAPSHOT -> List.of();
+            case ELECTION -> List.of("partition leader", "pause leader", "kill leader");
             // Only a leader that keeps running accepts entries that it cannot commit.
-            case TRUNCATION -> findFault("partition leader");
-            case RESTART -> findRestart();
+            case TRUNCATION -> List.of("partition leader");
+            case RESTART -> List.of("kill one", "power one");
             // A node that keeps its connections may still get the missing entries from them.
-            case TRANSFER -> findRestart().or(() -> findFault("partition one", "pause one"));
+            case TRANSFER -> List.of("kill one", "power one", "partition one", "pause one");
         };
     }
 
@@ -101,15 +108,21 @@ record PassRounds(
     }
 
     /// Says why the search [cannot cause][#canCause] an activity; empty if a cluster of this size has no such activity.
-    Optional<String> findObstacle(Activity activity) {
+    Optional<String> findObstacle(Activity activity, TestedSystem system) {
         if (nodes.size() < 3 && activity != Activity.RESTART) {
             return Optional.empty();
         }
         boolean needsFailover = activity == Activity.ELECTION || activity == Activity.TRUNCATION;
+        if (needsFailover && !(system instanceof Leadership)) {
+            return Optional.of("the system does not tell which node is its leader");
+        }
+        if (needsFailover && findCause(activity).isPresent()) {
+            return Optional.of("no change of the leader was seen");
+        }
         return Optional.of(
-                needsFailover && !elects
-                        ? "no change of the leader was seen"
-                        : "no fault that causes one is on");
+                listCauses(activity).stream()
+                        .map(text -> text.replace(' ', ':'))
+                        .collect(Collectors.joining(" or ", "that needs the fault ", "")));
     }
 
     /// How long a leader must be away until another has surely served.
@@ -260,7 +273,7 @@ record PassRounds(
                 .ifPresent(fault ->
                         strikes.add(aimAt(victim, new Strike(0, 0, MILLI, fault, rng.seed()))));
         Fault away =
-                findFault("partition one", "pause one", "kill one")
+                findFault(List.of("partition one", "pause one", "kill one"))
                         .filter(fault -> nodes.size() >= 3)
                         .orElse(null);
         long neededNanos = recoveryNanos;

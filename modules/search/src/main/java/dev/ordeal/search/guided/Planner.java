@@ -208,6 +208,12 @@ final class Planner {
         }
     }
 
+    void countViolationForFirstPass(int index, Observation seen) {
+        if (firstPass != null) {
+            firstPass.countViolation(index, seen);
+        }
+    }
+
     boolean isSurvey(int index) {
         return application == null ? surveys.find(index).isPresent() : application.isSurvey(index);
     }

@@ -48,11 +48,11 @@ public record Reach(
             Feature effect = Feature.ofFault(fault.kind(), fault.variant());
             faults.merge(
                     effect.subject(),
-                    seen.contains(effect) || search.hasCounted(fault),
+                    search.hasTakenEffect(effect) || search.hasCounted(fault),
                     Boolean::logicalOr);
         }
         if (space.base().upgradeFrom() != null) {
-            faults.put(Upgrade.KIND, seen.contains(Feature.ofFault(Upgrade.KIND, "")));
+            faults.put(Upgrade.KIND, search.hasTakenEffect(Feature.ofFault(Upgrade.KIND, "")));
         }
         SortedMap<String, Boolean> expected = new TreeMap<>();
         subjects(seen, Feature.Kind.EXPECTED)

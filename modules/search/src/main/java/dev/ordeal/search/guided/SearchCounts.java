@@ -58,7 +58,7 @@ final class SearchCounts {
         results.merge(seen.result(), 1, Integer::sum);
         virtualNanos += seen.activeNanos();
         syscalls = syscalls.plus(line.syscalls());
-        if (!seen.behaviours().isEmpty()) {
+        if (line.unlearnedIndex() == null && !seen.behaviours().isEmpty()) {
             curve.put(tries, behavioursAfter(tries) + seen.behaviours().size());
         }
         discoveries.addAll(line.discoveries());

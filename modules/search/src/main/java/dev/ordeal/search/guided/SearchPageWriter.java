@@ -13,6 +13,7 @@ import dev.ordeal.results.report.NextStep;
 import dev.ordeal.results.report.summary.StatusCounts;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.results.site.SearchPage;
+import dev.ordeal.search.coverage.EffectiveStrikes;
 import dev.ordeal.search.coverage.Feature;
 import dev.ordeal.search.experiment.Account;
 import dev.ordeal.search.experiment.ListedExperiment;
@@ -135,7 +136,7 @@ final class SearchPageWriter {
                 1,
                 checks,
                 assertions,
-                struck(outcome.history(), !outcome.judgement().violated().isEmpty()),
+                struck(outcome),
                 StatusCounts.of(outcome.history()),
                 errors,
                 ExcuseQuotes.list(outcome.history(), outcome.judgement()).stream()
@@ -147,13 +148,10 @@ final class SearchPageWriter {
                                         TreeMap::new)));
     }
 
-    private static Map<String, Map<String, SearchPage.Count>> struck(
-            History history, boolean isViolated) {
-        Set<Integer> effective =
-                history.nemesis(NemesisEvent.FaultProbed.class)
-                        .filter(NemesisEvent.FaultProbed::effective)
-                        .map(probe -> probe.fault().id())
-                        .collect(Collectors.toSet());
+    private static Map<String, Map<String, SearchPage.Count>> struck(Outcome outcome) {
+        History history = outcome.history();
+        boolean isViolated = !outcome.judgement().violated().isEmpty();
+        Set<Integer> effective = EffectiveStrikes.listIdsIn(outcome);
         Map<String, Map<String, SearchPage.Count>> struck = new TreeMap<>();
         history.nemesis(NemesisEvent.FaultInjected.class)
                 .filter(strike -> effective.contains(strike.fault().id()))

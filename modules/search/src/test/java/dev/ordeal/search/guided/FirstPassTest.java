@@ -4,6 +4,7 @@ import static dev.ordeal.search.strategy.Window.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.search.Specs;
 import dev.ordeal.search.application.Measurements;
 import dev.ordeal.search.application.Share;
@@ -14,6 +15,7 @@ import dev.ordeal.search.experiment.Account;
 import dev.ordeal.search.experiment.EarlierSearches;
 import dev.ordeal.search.experiment.ListedExperiment;
 import dev.ordeal.search.experiment.ListedExperiment.State;
+import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -212,6 +214,51 @@ final class FirstPassTest {
         assertThat(search.account().remarksOn(Account.Topic.LEFT_OUT))
                 .containsExactly(
                         "faults during a truncation, because no survey has shown its steps");
+    }
+
+    @Test
+    void theSummaryNamesTheFaultsThatAnActivityLacks() {
+        RunSpec spec = newSpace().base();
+        Space space = Specs.toSearchSpace(spec);
+        List<Fault> unaimed =
+                space.faults(3).stream().filter(fault -> !fault.aimsAtTheLeader()).toList();
+        PassRounds rounds = new PassRounds(spec.services().nodes(), unaimed, SECOND, true);
+
+        assertThat(rounds.findObstacle(Activity.TRUNCATION, space.system()))
+                .contains("that needs the fault partition:leader");
+    }
+
+    @Test
+    void theExperimentsOfAViolatedTryThatCameOutOfOrderCountWhenTheSearchEnds() {
+        PlannedSearch search = new PlannedSearch(newSpace());
+        GuidedPlans plans = search.plans;
+        while (!plans.planner.isOfFirstPass(plans.tries())) {
+            search.run(plans.tries() + 1);
+        }
+        RoundResults rounds = search.answer(plans.plan(plans.tries()));
+        Observation seen =
+                new Observation(
+                        ExitCode.VIOLATED,
+                        "lost",
+                        "lost",
+                        1,
+                        0,
+                        Map.of(),
+                        TestMeasurements.withRounds(rounds));
+        plans.learn(
+                new Journal.Line(
+                        plans.delta(seen),
+                        List.of(),
+                        plans.tries(),
+                        SyscallCounter.Counts.NONE,
+                        List.of(),
+                        List.of(),
+                        false));
+        assertThat(search.listIds(State.VIOLATED)).isEmpty();
+
+        plans.countUnlearnedViolations();
+
+        assertThat(search.listIds(State.VIOLATED)).isNotEmpty().isSubsetOf(rounds.struck());
     }
 
     @Test
