@@ -40,6 +40,7 @@ public final class NemesisCodec {
     private static final String NODE = "node";
     private static final String VARIANT = "variant";
     private static final String TRIGGER = "trigger";
+    private static final String FOR_PROBE = "forProbe";
     private static final String SITE = "site";
     private static final String ALIAS = "alias";
 
@@ -128,7 +129,8 @@ public final class NemesisCodec {
                         f,
                         name.isEmpty() ? f : name,
                         fields.text(VARIANT),
-                        fields.text(TRIGGER));
+                        fields.text(TRIGGER),
+                        fields.is(FOR_PROBE));
         String evidence = fields.text("evidence");
         return switch (fields.text(PHASE)) {
             case "strike" -> {
@@ -239,6 +241,9 @@ public final class NemesisCodec {
         }
         if (!fault.trigger().isEmpty()) {
             value.put(TRIGGER, fault.trigger());
+        }
+        if (fault.isForProbe()) {
+            value.put(FOR_PROBE, true);
         }
         value.putAll(map(more));
         return value;

@@ -27,8 +27,20 @@ public sealed interface NemesisEvent {
     /// @param fault its kind, variant and trigger in words, such as `partition leader`
     /// @param variant such as `leader` or `one:api`; empty in the histories of other tools
     /// @param trigger the event for which it waited, such as `after "fsync wal"`; empty if it came at a time, or the variant is unknown
-    record FaultRef(int id, String kind, String fault, String variant, String trigger) {
+    /// @param isForProbe whether the strike is not in the plan, and Ordeal added it to make an opportunity for a mistake
+    record FaultRef(
+            int id, String kind, String fault, String variant, String trigger, boolean isForProbe) {
         public static final int NO_ID = -1;
+
+        /// A strike of the plan.
+        public FaultRef(int id, String kind, String fault, String variant, String trigger) {
+            this(id, kind, fault, variant, trigger, false);
+        }
+
+        /// The same strike, as one that Ordeal added for a probe.
+        public FaultRef forProbe() {
+            return new FaultRef(id, kind, fault, variant, trigger, true);
+        }
 
         /// Whether it kills nodes that are not meant to return.
         public boolean isForGood() {

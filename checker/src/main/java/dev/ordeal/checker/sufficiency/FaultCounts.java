@@ -18,8 +18,10 @@ public record FaultCounts(List<Kind> kinds) {
     /// The strikes of one kind. Each planned strike was struck or skipped; one that failed half-way counts as struck.
     ///
     /// @param effective the number of strikes whose probe saw an effect
+    /// @param forProbes the number of those that Ordeal added for its probes
     /// @param skipped by their reasons
-    public record Kind(String kind, int struck, int effective, Map<String, Integer> skipped) {
+    public record Kind(
+            String kind, int struck, int effective, int forProbes, Map<String, Integer> skipped) {
         public Kind {
             skipped = Collections.unmodifiableMap(new TreeMap<>(skipped));
         }
@@ -31,6 +33,9 @@ public record FaultCounts(List<Kind> kinds) {
         /// `partition: 3 of 4 effective, 1 skipped (the load was over)`.
         public String sentence() {
             String counts = "%s: %s of %s effective".formatted(kind, effective, planned());
+            if (forProbes > 0) {
+                counts += ", %s of them added by Ordeal for its probes".formatted(forProbes);
+            }
             for (var reason : skipped.entrySet()) {
                 counts += ", %s skipped (%s)".formatted(reason.getValue(), reason.getKey());
             }
@@ -52,7 +57,7 @@ public record FaultCounts(List<Kind> kinds) {
                     strikes(kinds, it.fault()).struck.add(strike);
                 }
                 case NemesisEvent.FaultProbed it when it.effective() ->
-                        strikes(kinds, it.fault()).effective.add(it.fault().strike());
+                        strikes(kinds, it.fault()).effective.put(it.fault().strike(), it.fault());
                 case NemesisEvent.FaultSkipped it ->
                         strikes(kinds, it.fault()).skipped.put(it.fault().strike(), it.reason());
                 default -> {}
@@ -99,7 +104,7 @@ public record FaultCounts(List<Kind> kinds) {
     /// The strikes of a kind, by their numbers. An event without a number is its own strike.
     private static final class Strikes {
         private final Set<Object> struck = new LinkedHashSet<>();
-        private final Set<Object> effective = new LinkedHashSet<>();
+        private final Map<Object, FaultRef> effective = new LinkedHashMap<>();
         private final Map<Object, String> skipped = new LinkedHashMap<>();
 
         Kind count(String kind) {
@@ -108,7 +113,8 @@ public record FaultCounts(List<Kind> kinds) {
             skipped.values()
                     .forEach(it ->
                             reasons.merge(it.isEmpty() ? "no reason given" : it, 1, Integer::sum));
-            return new Kind(kind, struck.size(), effective.size(), reasons);
+            int forProbes = (int) effective.values().stream().filter(FaultRef::isForProbe).count();
+            return new Kind(kind, struck.size(), effective.size(), forProbes, reasons);
         }
     }
 }

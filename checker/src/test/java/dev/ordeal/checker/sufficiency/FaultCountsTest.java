@@ -40,6 +40,20 @@ final class FaultCountsTest {
     }
 
     @Test
+    void aStrikeThatWasAddedForAProbeSaysSo() {
+        FaultRef added = fault(1004, "kill").forProbe();
+        FaultCounts counts =
+                counts(
+                        struck(1, "kill"),
+                        probed(1, "kill", true),
+                        new FaultInjected(3, added, List.of("n2"), List.of(), List.of()),
+                        new FaultProbed(4, added, true, ""));
+
+        assertThat(counts.sentence("kill"))
+                .isEqualTo("kill: 2 of 2 effective, 1 of them added by Ordeal for its probes");
+    }
+
+    @Test
     void everyPlannedStrikeWasStruckOrSkipped() {
         FaultCounts counts =
                 counts(

@@ -18,12 +18,19 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /// The exit code and the last line of a night, and the warnings that explain them.
-record NightVerdict(Progress progress, List<Seen> seen, Suite suite, boolean hasEnded) {
+///
+/// @param changedVerdicts see [Preparations]
+record NightVerdict(
+        Progress progress,
+        List<Seen> seen,
+        Suite suite,
+        List<String> changedVerdicts,
+        boolean hasEnded) {
     ExitCode exitCode() {
         List<ExitCode> codes =
                 new ArrayList<>(List.of(hasEnded ? ExitCode.VALID : ExitCode.UNDECIDED));
         endedCampaigns().forEach(campaign -> codes.add(conclusion(campaign).exitCode()));
-        if (seen.stream().anyMatch(Seen::failsJob)) {
+        if (seen.stream().anyMatch(Seen::failsJob) || !changedVerdicts.isEmpty()) {
             codes.add(ExitCode.VIOLATED);
         }
         return ExitCode.worst(codes);
@@ -31,6 +38,8 @@ record NightVerdict(Progress progress, List<Seen> seen, Suite suite, boolean has
 
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();
+        changedVerdicts.forEach(
+                change -> warnings.add("the verdict of a stored run has changed: " + change));
         for (Campaign campaign : endedCampaigns()) {
             warning(campaign, conclusion(campaign))
                     .ifPresent(warning -> warnings.add(campaign.name() + ": " + warning));
@@ -133,6 +142,7 @@ record NightVerdict(Progress progress, List<Seen> seen, Suite suite, boolean has
                 + " in "
                 + Plural.of(runs, "run")
                 + describeUnlisted()
+                + (changedVerdicts.isEmpty() ? "" : "; stored runs have other verdicts")
                 + shortfall();
     }
 

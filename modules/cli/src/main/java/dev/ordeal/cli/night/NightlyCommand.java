@@ -37,7 +37,6 @@ import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ITypeConverter;
@@ -144,19 +143,18 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
                 return judged.exitCode().number();
             }
             String text = TextFiles.decode(DescriptionFiles.read(file));
-            List<String> notes =
-                    Stream.concat(
-                                    judged.differences().stream().map(Object::toString),
-                                    tests.notes().stream())
-                            .toList();
-            NightReport report = carryOut(suite, text, notes, writes, stop);
+            Preparations preparations =
+                    new Preparations(
+                            judged.differences().stream().map(Object::toString).toList(),
+                            tests.notes());
+            NightReport report = carryOut(suite, text, preparations, writes, stop);
             Night night = report.night();
             writeUnlessDiskIsFull(() -> writeShard(night, text));
             report.print(out());
             if (night.hasEnded()) {
                 writeUnlessDiskIsFull(() -> deleteOldResults(suite, night));
             }
-            return judged.differences().isEmpty() ? night.exitCode() : judged.exitCode().number();
+            return night.exitCode();
         }
     }
 
@@ -236,7 +234,11 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
     }
 
     private NightReport carryOut(
-            Suite suite, String text, List<String> notes, NightWrites writes, Cancellation stop)
+            Suite suite,
+            String text,
+            Preparations preparations,
+            NightWrites writes,
+            Cancellation stop)
             throws IOException, InterruptedException {
         Nights nights = new Nights(results.folder());
         LocalDate day = date == null ? LocalDate.now(ZoneId.systemDefault()) : date;
@@ -256,7 +258,7 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
                         out(),
                         begun,
                         shard.orWhole(),
-                        progress -> nights.publishUnfinished(progress, suite, notes));
+                        progress -> nights.publishUnfinished(progress, suite, preparations));
         stop.onCancel(run::stop);
         try (Interrupt interrupt =
                 Interrupt.stopping(
@@ -267,8 +269,8 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
             try {
                 return writes.repeatUntilDone(() ->
                         hasEnded
-                                ? nights.end(writes.addIncidentsTo(progress), suite, notes)
-                                : nights.publishUnfinished(progress, suite, notes));
+                                ? nights.end(writes.addIncidentsTo(progress), suite, preparations)
+                                : nights.publishUnfinished(progress, suite, preparations));
             } catch (IOException | RuntimeException e) {
                 if (!EnvironmentFailures.isShortage(e)) {
                     throw e;
@@ -277,7 +279,10 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
                                 "the night could not be stored: "
                                         + EnvironmentFailures.describeShortage(e));
                 return nights.judge(
-                        writes.addIncidentsTo(progress), suite, notes, /* hasEnded= */ false);
+                        writes.addIncidentsTo(progress),
+                        suite,
+                        preparations,
+                        /* hasEnded= */ false);
             }
         }
     }

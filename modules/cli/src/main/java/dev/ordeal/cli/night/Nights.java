@@ -113,15 +113,15 @@ record Nights(Path results) {
     }
 
     /// Writes the memory, the summaries and the pages of a night that may be killed at any moment.
-    NightReport publishUnfinished(Progress progress, Suite suite, List<String> notes) {
-        NightReport report = write(progress, suite, notes, false);
+    NightReport publishUnfinished(Progress progress, Suite suite, Preparations preparations) {
+        NightReport report = write(progress, suite, preparations, false);
         new ResultsSite(results).refresh(Set.of());
         return report;
     }
 
     /// Writes the memory and the summaries. A night that is interrupted here ends again with the same result.
-    NightReport end(Progress progress, Suite suite, List<String> notes) throws IOException {
-        NightReport report = write(progress, suite, notes, true);
+    NightReport end(Progress progress, Suite suite, Preparations preparations) throws IOException {
+        NightReport report = write(progress, suite, preparations, true);
         if (suite.keep().perBug() > 0) {
             // It has a copy of the whole memory, and only an interrupted night needs it.
             Folders.delete(Progress.file(results, progress.night().night()));
@@ -130,8 +130,8 @@ record Nights(Path results) {
     }
 
     private NightReport write(
-            Progress progress, Suite suite, List<String> notes, boolean hasEnded) {
-        NightReport report = judge(progress, suite, notes, hasEnded);
+            Progress progress, Suite suite, Preparations preparations, boolean hasEnded) {
+        NightReport report = judge(progress, suite, preparations, hasEnded);
         report.signatures().write(results);
         report.writeFiles();
         report.night().write(results);
@@ -139,12 +139,13 @@ record Nights(Path results) {
     }
 
     /// Works out the verdict of a night and the memory after it, and writes nothing.
-    NightReport judge(Progress progress, Suite suite, List<String> notes, boolean hasEnded) {
+    NightReport judge(Progress progress, Suite suite, Preparations preparations, boolean hasEnded) {
         Night night = progress.night();
         List<Night> earlier = earlier(progress);
         Memory memory = new Memory(progress, new Absences(earlier, night), suite, hasEnded);
         List<Seen> seen = memory.seen();
-        NightVerdict verdict = new NightVerdict(progress, seen, suite, hasEnded);
+        NightVerdict verdict =
+                new NightVerdict(progress, seen, suite, preparations.changedVerdicts(), hasEnded);
         List<String> warnings =
                 Stream.concat(night.warnings().stream(), verdict.warnings().stream())
                         .distinct()
@@ -155,7 +156,7 @@ record Nights(Path results) {
                 passes ? warnings.stream().map(Bound.Kind.UNDECIDED_RUNS::saying) : Stream.empty();
         List<String> allNotes =
                 Stream.of(
-                                notes,
+                                preparations.notes(),
                                 night.notes(),
                                 memory.notes(),
                                 hasEnded ? lessCoverage(night, earlier) : List.<String>of())
@@ -220,6 +221,8 @@ record Nights(Path results) {
             before.stream()
                     .flatMap(it -> it.coverage().keySet().stream())
                     .distinct()
+                    // A note on the effective faults has said the same.
+                    .filter(event -> !event.startsWith(Campaign.COUNTED))
                     .forEach(event -> {
                         double each = median(before, it -> events(it, event) / (double) it.runs());
                         noteIfFewer(now, event, events(now, event), each * now.runs(), notes);

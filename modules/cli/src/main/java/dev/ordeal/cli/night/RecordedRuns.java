@@ -411,7 +411,12 @@ final class RecordedRuns {
             turn.count(Coverage.OPERATIONS, measured.operations());
             turn.count(Coverage.UNKNOWN, measured.unknown());
             measured.events().forEach(turn::count);
-            FaultTotals.of(summary).forEach(turn::countEffective);
+            FaultTotals faults = FaultTotals.of(summary);
+            faults.effective().forEach(turn::countEffective);
+            faults.forProbes()
+                    .forEach((kind, count) -> turn.count(Night.Campaign.FOR_PROBES + kind, count));
+            faults.counted()
+                    .forEach((entry, count) -> turn.count(Night.Campaign.COUNTED + entry, count));
             measured.opportunities()
                     .forEach((id, count) -> turn.count(Night.Campaign.OPPORTUNITIES + id, count));
         }

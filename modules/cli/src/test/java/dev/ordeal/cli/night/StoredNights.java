@@ -31,6 +31,7 @@ final class StoredNights {
     private final Path results;
     private final Signatures stored;
     private String settings = "";
+    private Preparations preparations = Preparations.NONE;
     private String campaign = "faults";
 
     StoredNights(Path results) throws URISyntaxException {
@@ -45,6 +46,11 @@ final class StoredNights {
     /// Sets the text that follows the campaigns in the suite file.
     void configure(String text) {
         settings = text;
+    }
+
+    /// Makes the later nights begin with this result of `--rejudge`.
+    void changeVerdict(String sentence) {
+        preparations = new Preparations(List.of(sentence), List.of());
     }
 
     /// Makes the later nights those of another suite, whose only campaign has this name.
@@ -73,7 +79,7 @@ final class StoredNights {
                         seenIds.stream().map(id -> seeOnce(id, night)).toList(),
                         passedIds.stream().collect(Collectors.toMap(id -> id, id -> true)),
                         List.of());
-        NightReport report = nights.end(finished, suite, List.of());
+        NightReport report = nights.end(finished, suite, preparations);
         new ResultsSite(results).refresh(Set.of());
         StringWriter terminal = new StringWriter();
         report.print(new PrintWriter(terminal, true));

@@ -130,8 +130,8 @@ final class SeveralRunsTest {
         boolean isSilent = verdict.equals("silent");
         var figures =
                 new RunSummary.Measured(
-                        9, 9, 0, 1, null, null, null, 0, Map.of(), Map.of(), expected, isSilent,
-                        Map.of(), Map.of());
+                        9, 9, 0, 1, null, null, null, 0, Map.of(), Map.of(), Map.of(), expected,
+                        isSilent, Map.of(), Map.of());
         return new Run(
                 "run",
                 new RunSummary(

@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
 /// Upgrades the files of nights: `nightly.json`, `progress.json` and `signatures.json`. Each format has only added keys, which get
 /// their values here. The ids of bugs stay as they are, because users have listed them.
 public final class NightMigration {
+    private static final String EFFECTIVE = "effective ";
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private NightMigration() {}
@@ -24,6 +27,9 @@ public final class NightMigration {
     /// Gives the tree of one of these files today's form, in place. Their keys tell the files apart.
     public static void upgrade(JsonNode tree) {
         tree.path("campaigns").forEach(NightMigration::upgradeCampaign);
+        if (tree.path("formatVersion").asInt(Integer.MAX_VALUE) < 8) {
+            tree.findValues("campaigns").forEach(list -> list.forEach(NightMigration::addCounted));
+        }
         tree.path("signatures").forEach(seen -> upgradeSeen(seen, tree));
         tree.path("all").forEach(NightMigration::upgradeSightings);
         if (tree instanceof ObjectNode memory && memory.has("all")) {
@@ -86,6 +92,25 @@ public final class NightMigration {
             addLists(tested, "commands", "records", "searches", "undecided", "notes");
         }
         addLists(tested, "skipped");
+    }
+
+    /// Before format 8, a campaign of runs had only the strikes that counted, by their entry of `--faults`, and called them effective.
+    private static void addCounted(JsonNode campaign) {
+        if (campaign.path("kind").asText().equals("run")
+                && campaign.path("coverage") instanceof ObjectNode coverage) {
+            Map<String, Long> byEntry = new LinkedHashMap<>();
+            coverage.forEachEntry((name, count) -> {
+                if (name.startsWith(EFFECTIVE)) {
+                    byEntry.put(name.substring(EFFECTIVE.length()), count.asLong());
+                }
+            });
+            byEntry.keySet().forEach(entry -> coverage.remove(EFFECTIVE + entry));
+            byEntry.forEach((entry, strikes) -> {
+                String ofKind = EFFECTIVE + entry.split(":", -1)[0];
+                coverage.put(ofKind, coverage.path(ofKind).asLong() + strikes);
+                coverage.put("counted " + entry, strikes);
+            });
+        }
     }
 
     /// Before format 4, each violation was a group of its own. Before format 8, a bug whose listing had expired was new or back, and one

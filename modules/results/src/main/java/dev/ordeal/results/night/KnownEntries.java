@@ -42,7 +42,7 @@ public record KnownEntries(String instruction, List<String> lines) {
                                 failing.size() == 1 ? "this one" : "these",
                                 hasKnown
                                         ? describePlace(failing)
-                                        : "add this to the suite file, which may have the line \"known:\" only once:");
+                                        : "add this to the suite file (without the first line, if it has that already):");
         return Optional.of(new KnownEntries(instruction, lines));
     }
 

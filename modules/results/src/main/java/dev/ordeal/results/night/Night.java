@@ -114,6 +114,12 @@ public record Night(
         /// The coverage has the number of faults that took effect under this word and their kind.
         public static final String EFFECTIVE = "effective ";
 
+        /// Those of them that Ordeal added for its probes are also counted under this text and their kind.
+        public static final String FOR_PROBES = "added for probes: ";
+
+        /// The strikes that the system felt and the clients observed are counted under this word and their entry of `--faults`.
+        public static final String COUNTED = "counted ";
+
         /// In the coverage, the opportunities for a mistake are counted under this text and its id.
         public static final String OPPORTUNITIES = "opportunities for ";
 
@@ -128,9 +134,9 @@ public record Night(
             return coverage.containsKey(DOUBTS);
         }
 
-        /// The kinds of faults that were asked for, and took effect in none of the runs.
+        /// The faults that were asked for, and of which no strike counted in any run.
         public List<String> neverStruck() {
-            return findZeros(EFFECTIVE);
+            return findZeros(COUNTED);
         }
 
         /// The ids of the mistakes that its runs were meant to test, and for which none had an opportunity.

@@ -48,7 +48,12 @@ function listing(top, files) {
       run.verdict === "valid" ? withTip(el("span", {}, run.sentence.split(":")[0]), [run.sentence]) : el("span", {}, run.sentence),
     ];
   }
-  const faultsInEffect = ({ figures }) => (figures ? Object.values(figures.effective).reduce((a, b) => a + b, 0) + " of " + figures.strikes : "–");
+  /** `3 of 4`, and how many of the 3 were not in the plan. */
+  function faultsInEffect({ figures }, unit = "") {
+    if (!figures) return "–";
+    const total = (counts) => Object.values(counts || {}).reduce((a, b) => a + b, 0), forProbes = total(figures.forProbes);
+    return `${total(figures.effective)} of ${figures.strikes}${unit}` + (forProbes ? ` (${forProbes} for probes)` : "");
+  }
   const searches = (some) => table(null, ["Written", "Verdict", "Search", "Result", "Tries"], some.map(({ page, head, bugs }) => [
     head.writtenAt.slice(0, 16).replace("T", " "), badge(head.verdict === "valid" && bugs.length ? "known" : head.verdict), link(page, head.name) || head.name,
     el("div", {}, planted(head.plantedBug), clip(head.sentence, 200), bugs.map((found) => el("div", {}, link(found.report, found.title) || found.title))),

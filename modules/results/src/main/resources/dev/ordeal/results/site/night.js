@@ -3,12 +3,13 @@
   const { root, el, byId, count, plural, span, badge, table, command } = blocks;
   const { night, outcome, bugs, runs, searches, files, previous, next } = JSON.parse(byId("data").textContent);
   const list = listing("../../", files), cards = bugCards(list, bugs.planted);
-  const EFFECTIVE = "effective ", DOUBTS = "inconclusive results";
+  const EFFECTIVE = "effective ", FOR_PROBES = "added for probes: ", COUNTED = "counted ", DOUBTS = "inconclusive results";
   const hint = (text) => el("p", { class: "hint" }, text);
   const section = (attributes, heading, ...parts) => document.querySelector("main").append(el("section", attributes, el("h2", {}, heading), el("div", { class: "body" }, ...parts)));
   const campaignLink = (name) => (night.campaigns.some((campaign) => campaign.name === name) ? el("a", { href: "#campaign-" + encodeURIComponent(name) }, name) : name);
   const searchesOf = (tested) => searches.filter((search) => tested.searches.includes(search.head.name));
-  const effective = (campaign) => Object.entries(campaign.coverage).filter(([name]) => name.startsWith(EFFECTIVE)).map(([name, n]) => [name.slice(EFFECTIVE.length), n]);
+  /** The counts of a campaign whose names begin with a prefix, each with the rest of its name. */
+  const countsOf = (campaign, prefix) => Object.entries(campaign.coverage).filter(([name]) => name.startsWith(prefix)).map(([name, n]) => [name.slice(prefix.length), n]);
 
   if (previous) byId("neighbours").append(el("a", { href: list.nightHref(previous), rel: "prev" }, "← " + previous));
   if (next) byId("neighbours").append(el("a", { href: list.nightHref(next), rel: "next" }, next + " →"));
@@ -27,7 +28,7 @@
   // ---------------------------------------------------------------- what was undecided, and why
   function doubts(campaign) {
     const { undecided } = campaign.tested, unexplained = campaign.undecided + campaign.failed - undecided.length;
-    const idleFaults = effective(campaign).filter(([, n]) => !n).map(([fault]) => fault);
+    const idleFaults = countsOf(campaign, COUNTED).filter(([, n]) => !n).map(([fault]) => fault);
     const withReason = (run) => el("div", {}, el("p", {}, campaignLink(campaign.name), ": " + run.reason), run.command ? command(run.command) : null);
     const sentences = [
       unexplained > 0 && plural(unexplained, undecided.length ? "more run" : "run") + " got no verdict",
@@ -49,14 +50,19 @@
   }
 
   // ---------------------------------------------------------------- what was tested
+  function drawFaults(campaign) {
+    const effective = countsOf(campaign, EFFECTIVE), forProbes = countsOf(campaign, FOR_PROBES);
+    if (!effective.length) return [...new Set(searchesOf(campaign.tested).flatMap((search) => search.faults))].join(", ") || "none counted";
+    const total = (counts) => count(counts.reduce((sum, [, n]) => sum + n, 0)), each = (counts) => counts.map(([kind, n]) => `${count(n)}\u00a0×\u00a0${kind}`).join(", ");
+    return [`${total(effective)}: ${each(effective)}`, forProbes.length ? el("div", { class: "muted" }, `Ordeal added ${total(forProbes)} of them for its probes: ${each(forProbes)}`) : null];
+  }
   function showTested() {
     section({ id: "tested" }, "What was tested", table(null, ["Campaign", "What it ran", "Faults that took effect", "Runs", "Time"], night.campaigns.map((campaign) => {
       const { commands, repeated } = campaign.tested;
       return [
         campaignLink(campaign.name),
         commands.length ? [el("code", {}, blocks.commandParts(commands[0])), commands.length > 1 ? el("span", { class: "muted" }, " and " + plural(commands.length - 1, "variant")) : null] : `a campaign of the kind “${campaign.kind}”`,
-        effective(campaign).map(([fault, n]) => `${count(n)}\u00a0×\u00a0${fault}`).join(", ")
-          || [...new Set(searchesOf(campaign.tested).flatMap((search) => search.faults))].join(", ") || "none counted",
+        drawFaults(campaign),
         [list.verdicts((verdict) => campaign[verdict]) || "none", repeated ? el("div", { class: "muted" }, count(repeated) + " of them repeated an earlier failure") : null],
         span(campaign.seconds * 1e9),
       ];
@@ -64,7 +70,8 @@
   }
   function records(someRuns, someSearches) {
     const rows = [...someRuns].sort((a, b) => Number(a.summary.verdict === "valid") - Number(b.summary.verdict === "valid")).map(({ name, summary: run }) => [
-      list.runLink(name, "seed " + run.seed), badge(run.verdict), list.runResult(name, run), `${run.system}, ${run.workload}`, run.faults.join(", ") || "none", list.faultsInEffect(run),
+      list.runLink(name, "seed " + run.seed), badge(run.verdict), list.runResult(name, run), `${run.system}, ${run.workload}`, run.faults.join(", ") || "none",
+      list.isShrunk(name) ? "not counted" : list.faultsInEffect(run),
     ]);
     return [
       someSearches.length ? list.searches(someSearches) : null,
@@ -73,7 +80,7 @@
   }
   function showCampaign({ name, tested, coverage }) {
     const kept = runs.filter((run) => tested.records.includes(run.name)), deleted = tested.records.length - kept.length;
-    const events = Object.entries(coverage).filter(([event]) => !event.startsWith(EFFECTIVE)).map(([event, n]) => `${event}: ${count(n)}`);
+    const events = Object.entries(coverage).filter(([event]) => ![EFFECTIVE, FOR_PROBES, COUNTED].some((prefix) => event.startsWith(prefix))).map(([event, n]) => `${event}: ${count(n)}`);
     section({ id: "campaign-" + name, class: "campaign" }, "Campaign: " + name, tested.commands.map(command),
       tested.notes.length ? el("ul", {}, tested.notes.map((note) => el("li", {}, note))) : null,
       records(kept, searchesOf(tested)),

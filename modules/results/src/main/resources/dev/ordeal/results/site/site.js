@@ -85,7 +85,7 @@
     { head: "Verdict", by: (run) => run.verdict, cell: (run) => badge(run.verdict) },
     { head: "Result", by: (run) => run.sentence, cell: (run) => list.runResult(run.name, run), kind: "result" },
     { head: "Tested", by: tested, cell: (run) => twoLines(tested(run), run.cluster + ", " + plural(run.nodes, "node")), kind: "text" },
-    { head: "Faults", by: (run) => run.fault, cell: (run) => twoLines(run.fault, run.figures?.strikes ? list.faultsInEffect(run) + " in effect" : ""), kind: "text" },
+    { head: "Faults", by: (run) => run.fault, cell: (run) => twoLines(run.fault, run.figures?.strikes ? list.faultsInEffect(run, " in effect") : ""), kind: "text" },
     { head: "Operations", by: (run) => run.figures?.operations ?? -1, cell: (run) => measured(run, "operations", count), kind: "number" },
     { head: "ok/s", by: (run) => run.figures?.okPerSecond ?? -1, cell: (run) => measured(run, "okPerSecond", (n) => count(Math.round(n))), kind: "number" },
     { head: "p99", by: (run) => run.figures?.p99Nanos ?? -1, cell: (run) => measured(run, "p99Nanos", span), kind: "number" },

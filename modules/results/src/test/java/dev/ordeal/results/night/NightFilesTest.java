@@ -82,6 +82,25 @@ final class NightFilesTest {
     }
 
     @Test
+    void aCampaignOfFormat7KeepsTheFaultsThatNeverCounted() throws IOException {
+        night("2026-03-01", "2026-03-01T02:00:00Z").write(results);
+        Path file = Night.file(results, "2026-03-01");
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replace(" : 8,", " : 7,")
+                        .replace("\"sim\"", "\"run\"")
+                        .replace(
+                                "\"operations\" : 1000",
+                                "\"effective kill:leader\": 0, \"effective kill:one\": 2"));
+
+        Night.Campaign campaign = Night.all(results).getFirst().campaigns().getFirst();
+
+        assertThat(campaign.neverStruck()).containsExactly("kill:leader");
+        assertThat(campaign.coverage()).containsEntry("effective kill", 2L);
+    }
+
+    @Test
     void aDamagedFileIsNamed() throws Exception {
         Files.writeString(results.resolve("signatures.json"), "{\"night\": ");
         assertThatExceptionOfType(RecordException.class)

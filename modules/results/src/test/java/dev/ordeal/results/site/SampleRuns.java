@@ -54,6 +54,7 @@ final class SampleRuns {
                         system.equals("ordeal-raft") ? random.nextLong(4_000_000_000L) : null,
                         6,
                         faults.isEmpty() ? Map.of() : Map.of(faults.getFirst(), 5L),
+                        Map.of(),
                         system.equals("ordeal-raft")
                                 ? Map.of("elections", 4L + random.nextInt(9), "leaders", 4L)
                                 : Map.of(),

@@ -285,7 +285,7 @@ final class SitePageIT {
                                         0,
                                         9,
                                         9,
-                                        Map.of("effective kill", 4L, "effective clock", 0L),
+                                        Map.of("effective kill", 4L, "counted clock", 0L),
                                         tested)),
                         List.of(
                                 new Night.Seen(

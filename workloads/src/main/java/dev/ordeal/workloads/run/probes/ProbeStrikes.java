@@ -13,7 +13,7 @@ import dev.ordeal.workloads.run.strikes.Strikes;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-/// Injects the strikes that a probe needs beyond those of the plan. They are recorded like all others.
+/// Injects the strikes that a probe needs beyond those of the plan. They are recorded like all others, with a mark that says so.
 final class ProbeStrikes {
     /// Their ids begin this far after those of the plan, which leaves room for the strikes that an extension adds.
     private static final int ID_GAP = 1_000;
@@ -52,6 +52,7 @@ final class ProbeStrikes {
 
     Running begin(Fault fault, Course course) {
         Strike strike = new Strike(++lastId, 0, MAX_NANOS, fault, 0, course, null);
+        recorder.markAsForProbe(strike);
         CompletableFuture<Void> over = load.over().copy();
         Strikes strikes =
                 new Strikes(cluster, recorder, List.of(strike), kind, over, StrikeProber.NONE);

@@ -61,6 +61,8 @@ public final class Recorder {
 
     private final Set<Integer> hinderingStrikes = new HashSet<>();
 
+    private final Set<Integer> strikesForProbes = new HashSet<>();
+
     /// The nodes that the system has named as its leader.
     private final Set<String> leaders = new HashSet<>();
 
@@ -383,7 +385,7 @@ public final class Recorder {
         var cut = directions(injection instanceof Injection.Cut it ? it.links() : Set.of());
         var impaired = directions(injection.impairedLinks());
         List<String> nodes = names(injection.nodes());
-        nemesis(new FaultInjected(now(), fault(strike), nodes, cut, impaired));
+        nemesis(new FaultInjected(now(), identify(strike), nodes, cut, impaired));
         if (injection instanceof Injection.Steps
                 && strike.fault().needs().contains(Control.REPLACE_DISK)) {
             add(now -> DataLoss.toEvent(now, strike.id()));
@@ -400,14 +402,14 @@ public final class Recorder {
 
     public void recordProbe(Strike strike, ProbeResult probe) {
         boolean effective = probe.asExpected();
-        nemesis(new NemesisEvent.FaultProbed(now(), fault(strike), effective, probe.evidence()));
+        nemesis(new NemesisEvent.FaultProbed(now(), identify(strike), effective, probe.evidence()));
     }
 
     /// Records that the fault of a strike has been lifted.
     ///
     /// @param back the affected nodes that work again
     public void recordLifted(Strike strike, Collection<NodeId> back) {
-        nemesis(new NemesisEvent.FaultLifted(now(), fault(strike), names(back)));
+        nemesis(new NemesisEvent.FaultLifted(now(), identify(strike), names(back)));
         hinderingStrikes.remove(strike.id());
         leaseProbe.noteLifted(strike);
     }
@@ -418,11 +420,20 @@ public final class Recorder {
 
     public void recordProbeAfterLift(Strike strike, ProbeResult probe) {
         boolean over = probe.asExpected();
-        nemesis(new NemesisEvent.LiftProbed(now(), fault(strike), over, probe.evidence()));
+        nemesis(new NemesisEvent.LiftProbed(now(), identify(strike), over, probe.evidence()));
     }
 
     public void recordSkipped(Strike strike, String why) {
-        nemesis(new NemesisEvent.FaultSkipped(now(), fault(strike), why));
+        nemesis(new NemesisEvent.FaultSkipped(now(), identify(strike), why));
+    }
+
+    /// Marks the events of a strike that is not in the plan, because a probe needs it.
+    public void markAsForProbe(Strike strike) {
+        strikesForProbes.add(strike.id());
+    }
+
+    private NemesisEvent.FaultRef identify(Strike strike) {
+        return strikesForProbes.contains(strike.id()) ? fault(strike).forProbe() : fault(strike);
     }
 
     public static NemesisEvent.FaultRef fault(Strike strike) {

@@ -16,6 +16,7 @@ import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.checker.reach.TestedMistake;
+import dev.ordeal.checker.sufficiency.FaultCounts;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RecordException;
@@ -23,11 +24,11 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.StoredJson;
-import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.ReportedRun;
-import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.data.Figures;
+import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.timeline.Timeline;
+import dev.ordeal.results.report.words.Descriptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +94,7 @@ public record RunSummary(
     /// @param p50Nanos the latency of successful operations; null if there were none
     /// @param leaderlessNanos how long no node was leader during the phase with load; null if the record does not have it
     /// @param effective the number of faults that took effect, by kind
+    /// @param forProbes the number of those that Ordeal added for its probes, by kind
     /// @param events the number of events in the nodes, such as `elections`
     /// @param expected what the tested programs and their logs were to show, and whether they did
     /// @param mostlySilent whether the run is undecided, and only because its clients got no answers for most of the load
@@ -107,6 +110,8 @@ public record RunSummary(
             @Nullable Long leaderlessNanos,
             int strikes,
             Map<String, Long> effective,
+            @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                    Map<String, Long> forProbes,
             Map<String, Long> events,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Boolean> expected,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean mostlySilent,
@@ -123,6 +128,7 @@ public record RunSummary(
                     Collections.unmodifiableMap(
                             new TreeMap<>(Objects.requireNonNullElse(expected, Map.of())));
             effective = Collections.unmodifiableMap(new TreeMap<>(effective));
+            forProbes = Collections.unmodifiableMap(new TreeMap<>(forProbes));
             events = Collections.unmodifiableMap(new TreeMap<>(events));
         }
     }
@@ -281,13 +287,7 @@ public record RunSummary(
         History history = run.history();
         Timeline timeline = run.data().timeline;
         Figures.Row all = run.data().figures.all();
-
-        Map<String, Long> effective = new TreeMap<>();
-        for (Timeline.Strike strike : timeline.strikes()) {
-            if (Boolean.TRUE.equals(strike.effective())) {
-                effective.merge(strike.kind(), 1L, Long::sum);
-            }
-        }
+        FaultCounts faults = FaultCounts.of(history);
         return new Measured(
                 all.total(),
                 all.count(Outcome.OK),
@@ -296,8 +296,9 @@ public record RunSummary(
                 history.timed() ? all.latency(50) : null,
                 history.timed() ? all.latency(99) : null,
                 leaderless(run, timeline.load()),
-                timeline.strikes().size(),
-                effective,
+                faults.planned(),
+                countByKind(faults, FaultCounts.Kind::effective),
+                countByKind(faults, FaultCounts.Kind::forProbes),
                 events(run.nodes()),
                 expected,
                 isOnlySilent(run.judgement()),
@@ -308,6 +309,15 @@ public record RunSummary(
                                 Collectors.toMap(
                                         tested -> tested.mistake().id(),
                                         TestedMistake::opportunities)));
+    }
+
+    private static Map<String, Long> countByKind(
+            FaultCounts faults, ToIntFunction<FaultCounts.Kind> count) {
+        return faults.kinds().stream()
+                .filter(kind -> count.applyAsInt(kind) > 0)
+                .collect(
+                        Collectors.toMap(
+                                FaultCounts.Kind::kind, kind -> (long) count.applyAsInt(kind)));
     }
 
     private static boolean isOnlySilent(Judgement judgement) {

@@ -349,7 +349,7 @@ public record Timeline(
         }
         return new Strike(
                 fault.id(),
-                fault.fault(),
+                fault.isForProbe() ? fault.fault() + " (added for a probe)" : fault.fault(),
                 fault.kind(),
                 fault.variant(),
                 fault.trigger(),
@@ -414,7 +414,8 @@ public record Timeline(
                                 planned.kind() + " " + planned.variant(),
                                 planned.kind() + " " + variant),
                 variant,
-                planned.trigger());
+                planned.trigger(),
+                planned.isForProbe());
     }
 
     private static Set<String> targets(StrikeRecord record) {

@@ -11,6 +11,7 @@ import dev.ordeal.results.night.Bug;
 import dev.ordeal.results.night.KnownEntries;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Night.State;
+import dev.ordeal.results.night.NightOutcome;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.record.StoredJson;
 import java.nio.file.Path;
@@ -18,8 +19,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests the stories of related ids that [BugStoryIT] does not tell.
-final class RelatedIdsTest {
+/// Tests the stories of nights that [BugStoryIT] does not tell.
+final class NightStoriesTest {
     private static final List<String> BOTH = List.of(FIRST, SECOND);
     private static final List<String> NONE = List.of();
     private static final String SECOND_LISTED =
@@ -88,6 +89,17 @@ final class RelatedIdsTest {
         assertThat(Signatures.read(results).listBugsExcept(latest().signatures()))
                 .extracting(Bug::title, Bug::ids)
                 .containsExactly(tuple(TITLE, BOTH));
+    }
+
+    @Test
+    void aNightSaysThatAChangedVerdictFailsItsJob() throws Exception {
+        StoredNights nights = new StoredNights(results);
+        nights.changeVerdict("r1: set was valid, and is violated");
+        nights.play("2027-02-01", NONE, NONE);
+
+        assertThat(NightOutcome.of(latest()).job())
+                .startsWith("The job failed with exit code 1")
+                .contains("r1: set was valid, and is violated");
     }
 
     @Test
