@@ -3,8 +3,8 @@ package dev.ordeal.benchmarks.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.benchmarks.cli.YearOfNights.Spell;
+import dev.ordeal.results.night.Bug;
 import dev.ordeal.results.night.Night;
-import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.Night.State;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signatures;
@@ -54,19 +54,20 @@ final class YearOfNightsTest {
                                 "period.lastWithout.revision", "r" + (number - 1));
             }
             // A planted bug may break another rule, and so get another id, on a later night.
-            for (Seen seen : night.signatures()) {
-                if (seen.runs() > 0) {
-                    State unexpected = everSeen.add(seen.id()) ? State.NEW : State.BACK;
-                    assertThat(seen.state())
+            for (Bug bug : night.bugs()) {
+                String id = bug.lead().id();
+                if (bug.members().stream().anyMatch(seen -> seen.runs() > 0)) {
+                    State unexpected = everSeen.add(id) ? State.NEW : State.BACK;
+                    assertThat(bug.state())
                             .as("%s", night)
-                            .isEqualTo(open.add(seen.id()) ? unexpected : State.KNOWN);
+                            .isEqualTo(open.add(id) ? unexpected : State.KNOWN);
                     idsOfSpells
                             .computeIfAbsent(
                                     Objects.requireNonNull(spell), first -> new HashSet<>())
-                            .add(seen.id());
-                } else if (seen.state() == State.GONE) {
+                            .add(id);
+                } else if (bug.state() == State.GONE) {
                     assertThat(spell).as("%s", night).isNull();
-                    open.remove(seen.id());
+                    open.remove(id);
                 }
             }
         }

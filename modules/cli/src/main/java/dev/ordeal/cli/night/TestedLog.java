@@ -21,6 +21,7 @@ final class TestedLog {
 
     private final Set<String> commands;
     private final Set<String> records = new TreeSet<>();
+    private final Set<String> countedRecords = new TreeSet<>();
     private final Set<String> searches;
     private final List<Night.Undecided> undecided;
     private final List<String> notes;
@@ -37,8 +38,13 @@ final class TestedLog {
         skipped = new LinkedHashSet<>(earlier.skipped());
         repeated = earlier.repeated();
         for (String name : earlier.records()) {
-            addRecord(
-                    name, RunSummary.read(new RunDirectory(results.resolve("runs").resolve(name))));
+            if (earlier.uncounted().contains(name)) {
+                addFinding(name);
+            } else {
+                addRecord(
+                        name,
+                        RunSummary.read(new RunDirectory(results.resolve("runs").resolve(name))));
+            }
         }
     }
 
@@ -48,6 +54,7 @@ final class TestedLog {
 
     void addRecord(String name, RunSummary summary) {
         records.add(name);
+        countedRecords.add(name);
         Measured measured = summary.figures();
         if (measured != null) {
             addFigure("okPerSecond", measured.okPerSecond());
@@ -57,7 +64,7 @@ final class TestedLog {
         }
     }
 
-    /// A shrunk run, or one with an incident, whose figures would distort the trends.
+    /// Adds a record of triage, or of a run with an incident. The counts of the campaign leave it out.
     void addFinding(String name) {
         records.add(name);
     }
@@ -101,6 +108,7 @@ final class TestedLog {
                 List.copyOf(commands),
                 repeated,
                 List.copyOf(records),
+                records.stream().filter(name -> !countedRecords.contains(name)).toList(),
                 List.copyOf(searches),
                 undecided,
                 notes,

@@ -92,6 +92,15 @@ public final class NightMigration {
             addLists(tested, "commands", "records", "searches", "undecided", "notes");
         }
         addLists(tested, "skipped");
+        if (!tested.hasNonNull("uncounted")) {
+            // Before format 8, only the name told that a record was one of triage.
+            tested.putArray("uncounted")
+                    .addAll(
+                            tested.path("records")
+                                    .valueStream()
+                                    .filter(name -> name.asText().contains("-shrunk-"))
+                                    .toList());
+        }
     }
 
     /// Before format 8, a campaign of runs had only the strikes that counted, by their entry of `--faults`, and called them effective.

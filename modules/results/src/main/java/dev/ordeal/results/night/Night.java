@@ -158,6 +158,7 @@ public record Night(
     /// @param commands what it ran, without the seeds
     /// @param repeated the number of its runs that repeated a seed or a plan of an earlier night
     /// @param records the names of its directories in `results/runs`
+    /// @param uncounted those of them that are not among its runs: the records of triage, and runs that were repeated after an incident
     /// @param searches the names of its directories in `results/searches`
     /// @param undecided the first few runs that got no verdict
     /// @param notes what its searches say about their coverage
@@ -167,6 +168,7 @@ public record Night(
             List<String> commands,
             long repeated,
             List<String> records,
+            List<String> uncounted,
             List<String> searches,
             List<Undecided> undecided,
             List<String> notes,
@@ -175,12 +177,13 @@ public record Night(
         /// What the campaign did was not recorded.
         public static final Tested UNKNOWN =
                 new Tested(
-                        List.of(), 0, List.of(), List.of(), List.of(), List.of(), Map.of(),
-                        List.of());
+                        List.of(), 0, List.of(), List.of(), List.of(), List.of(), List.of(),
+                        Map.of(), List.of());
 
         public Tested {
             commands = List.copyOf(commands);
             records = List.copyOf(records);
+            uncounted = List.copyOf(uncounted);
             searches = List.copyOf(searches);
             undecided = List.copyOf(undecided);
             skipped = List.copyOf(skipped);

@@ -54,7 +54,8 @@
     const effective = countsOf(campaign, EFFECTIVE), forProbes = countsOf(campaign, FOR_PROBES);
     if (!effective.length) return [...new Set(searchesOf(campaign.tested).flatMap((search) => search.faults))].join(", ") || "none counted";
     const total = (counts) => count(counts.reduce((sum, [, n]) => sum + n, 0)), each = (counts) => counts.map(([kind, n]) => `${count(n)}\u00a0×\u00a0${kind}`).join(", ");
-    return [`${total(effective)}: ${each(effective)}`, forProbes.length ? el("div", { class: "muted" }, `Ordeal added ${total(forProbes)} of them for its probes: ${each(forProbes)}`) : null];
+    const added = `Ordeal added ${total(forProbes)} of them (${each(forProbes)}) for its probes, for example to make a node lead that has caught up.`;
+    return [`${total(effective)} in all: ${each(effective)}`, forProbes.length ? el("div", { class: "muted" }, added) : null];
   }
   function showTested() {
     section({ id: "tested" }, "What was tested", table(null, ["Campaign", "What it ran", "Faults that took effect", "Runs", "Time"], night.campaigns.map((campaign) => {
@@ -68,10 +69,10 @@
       ];
     }), ["text", "result", "text", "time", "number"]));
   }
-  function records(someRuns, someSearches) {
+  function records(someRuns, someSearches, uncounted) {
     const rows = [...someRuns].sort((a, b) => Number(a.summary.verdict === "valid") - Number(b.summary.verdict === "valid")).map(({ name, summary: run }) => [
       list.runLink(name, "seed " + run.seed), badge(run.verdict), list.runResult(name, run), `${run.system}, ${run.workload}`, run.faults.join(", ") || "none",
-      list.isShrunk(name) ? "not counted" : list.faultsInEffect(run),
+      uncounted.includes(name) ? "not counted" : list.faultsInEffect(run),
     ]);
     return [
       someSearches.length ? list.searches(someSearches) : null,
@@ -83,7 +84,8 @@
     const events = Object.entries(coverage).filter(([event]) => ![EFFECTIVE, FOR_PROBES, COUNTED].some((prefix) => event.startsWith(prefix))).map(([event, n]) => `${event}: ${count(n)}`);
     section({ id: "campaign-" + name, class: "campaign" }, "Campaign: " + name, tested.commands.map(command),
       tested.notes.length ? el("ul", {}, tested.notes.map((note) => el("li", {}, note))) : null,
-      records(kept, searchesOf(tested)),
+      records(kept, searchesOf(tested), tested.uncounted),
+      kept.some((run) => tested.uncounted.includes(run.name)) ? hint("Not counted: records that confirm or shrink a violation, and runs that were repeated after an incident.") : null,
       deleted ? hint(plural(deleted, "record is", "records are") + " no longer kept.") : null, events.length ? hint(events.join(" · ")) : null);
   }
 
@@ -100,7 +102,7 @@
   showBugs("gone", "Gone");
   night.campaigns.forEach(showCampaign);
   const isListed = night.campaigns.some(({ tested }) => tested.records.length || tested.searches.length);
-  if (!isListed && (runs.length || searches.length)) section({ id: "records", class: "campaign" }, "Recorded during this night", records(runs, searches));
+  if (!isListed && (runs.length || searches.length)) section({ id: "records", class: "campaign" }, "Recorded during this night", records(runs, searches, []));
   blocks.theme(() => {});
   root.dataset.drawn = "true";
 })();

@@ -135,7 +135,10 @@
       el("p", { class: "links hint" }, "Campaigns of the latest night:", last.campaigns.map(({ name }) => el("a", { href: list.nightHref(last.night) + "#campaign-" + encodeURIComponent(name) }, name))),
       earlier.length ? el("details", {}, el("summary", {}, plural(earlier.length, "earlier night")), el("p", { class: "links hint" }, earlier.map((name) => el("a", { href: list.nightHref(name) }, name)))) : null);
   }
-  /** What the memory of all nights adds to the card of a bug. */
+  /**
+   * Lists what the memory of all nights adds to the card of a bug.
+   * @returns {Fact[]}
+   */
   function listHistory({ members, example, title }) {
     const recall = (id) => site.signatures.find((bug) => bug.signature.id === id);
     const totals = members.filter(({ id }) => recall(id)).map(({ id }) => {

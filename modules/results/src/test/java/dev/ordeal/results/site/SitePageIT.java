@@ -262,6 +262,7 @@ final class SitePageIT {
                         0,
                         List.of(),
                         List.of(),
+                        List.of(),
                         List.of(new Night.Undecided("no answers for 36 s", "ordeal run --seed 5")),
                         List.of(),
                         Map.of(),
