@@ -11,6 +11,8 @@ import java.util.regex.Pattern;
 
 /// A request, and the server that gets it.
 record Hop(HttpSession.Request request, OwnServices.Server server) {
+    static final int SEE_OTHER = 303;
+
     private static final Pattern AUTHORITY = Pattern.compile("(\\[.*]|[^:]*)(?::(\\d{1,5})?)?");
     private static final String HOST = "Host";
 
@@ -47,23 +49,28 @@ record Hop(HttpSession.Request request, OwnServices.Server server) {
         if (!next.server.isSameService()) {
             moved = moved.with("Authorization", null).with("Cookie", null);
         }
-        // Many stores answer 301 or 302 where they mean 307. A GET would look like an acknowledged
-        // write.
-        boolean isForwarded =
-                services.areReplicas()
-                        && !next.server.address().equals(server.address())
-                        && withoutQuery(moved).equals(withoutQuery(request));
+        // Many stores answer 301 or 302 where they mean 307. A 303 is different: the request may
+        // have been done, so it is never sent again (RFC 9110 §15.4.4).
+        boolean isForwarded = services.areReplicas() && next.isSamePathElsewhere(this);
         boolean becomesGet =
-                response.status() == 303
+                response.status() == SEE_OTHER
                         ? !moved.method().equals("HEAD")
-                        : response.status() < 303 && moved.method().equals("POST");
+                        : response.status() < SEE_OTHER
+                                && moved.method().equals("POST")
+                                && !isForwarded;
         return next.with(
-                becomesGet && !isForwarded
+                becomesGet
                         ? new HttpSession.Request(
                                         "GET", moved.path(), moved.headers(), Payload.NONE)
                                 .with(RequestBody.CONTENT_TYPE, null)
                                 .with("Content-Encoding", null)
                         : moved);
+    }
+
+    /// Whether this asks another server for the same path, as after a follower has named its leader.
+    boolean isSamePathElsewhere(Hop earlier) {
+        return !server.address().equals(earlier.server.address())
+                && withoutQuery(request).equals(withoutQuery(earlier.request));
     }
 
     private static String withoutQuery(HttpSession.Request request) {

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Sends the request of a step, once or twice, with the cookies of a session. It sends the [Following] requests too, and reads the responses.
 ///
@@ -204,12 +205,14 @@ record StepSender(
         Hop hop = start;
         Reply reply = first;
         int followed = 0;
+        Optional<Handover> handover = Optional.empty();
         while (isFollowed(call, reply)) {
             HttpSession.Response response = Objects.requireNonNull(reply.response());
             if (followed++ == call.following().redirects()) {
                 return reply.unknown(
                         "HTTP %s after %s redirects".formatted(response.status(), followed - 1));
             }
+            Hop earlier = hop;
             try {
                 hop = hop.redirected(response, services);
             } catch (ConnectException e) {
@@ -217,19 +220,45 @@ record StepSender(
                         "HTTP %s redirects to a request that was %s"
                                 .formatted(response.status(), e.getMessage()));
             }
+            boolean isOtherRequest =
+                    !hop.request().method().equals(earlier.request().method())
+                            || (response.status() == Hop.SEE_OTHER && sending.step.changes());
+            if (isOtherRequest && handover.isEmpty()) {
+                handover = Optional.of(new Handover(reply, hop.isSamePathElsewhere(earlier)));
+            }
             reply = beginOne(own, sending, withCookies(hop)).get();
         }
-        boolean mayHaveChanged = followed > 0 && sending.step.changes();
+        return followed == 0 ? reply : judgeRedirected(sending.step, reply, handover.orElse(null));
+    }
+
+    /// The redirect after which a GET has replaced the request of a step.
+    ///
+    /// @param isToSamePathElsewhere whether it led to the same path on another server. A follower answers so if it has passed the request
+    /// on to its leader, and also if it leaves that to the client
+    private record Handover(Reply redirect, boolean isToSamePathElsewhere) {}
+
+    /// Makes the last reply unknown if it does not show what became of the step's own request.
+    private Reply judgeRedirected(Flow.Step step, Reply reply, @Nullable Handover handover) {
+        if (handover != null && handover.isToSamePathElsewhere) {
+            return handover.redirect.unknown(
+                    "HTTP %1$s redirects to another node, and does not say whether the request was done: add  ok: [%1$s]  or  fail: [%1$s]"
+                            .formatted(handover.redirect.status()));
+        }
         boolean isAboutTheRequest =
-                reply.status() / 100 == 2
-                        || (reply.response() != null
-                                && hop.request().method().equals(call.method()));
-        return mayHaveChanged
-                        && !isAboutTheRequest
-                        && (reply.isAbsentBy(call.statuses())
-                                || !(reply.outcome() instanceof Completion.Ok))
-                ? reply.unknown(reply.summary() + ", after a redirect of the change")
-                : reply;
+                handover == null
+                        ? reply.response() != null
+                        : reply.status() / 100 == 2 && !reply.isExpired();
+        boolean isDone =
+                reply.outcome() instanceof Completion.Ok
+                        && !reply.isAbsentBy(step.call().statuses());
+        if (!step.changes() || isAboutTheRequest || isDone) {
+            return reply;
+        }
+        if (reply.isExpired()) {
+            // The next operation logs in again. This one must not be repeated.
+            session.isLoggedIn = false;
+        }
+        return reply.unknown(reply.summary() + ", after a redirect of the change");
     }
 
     private Reply read(Flow.Step step, HttpSession.Response response) {

@@ -59,7 +59,7 @@ final class RequestsTest {
             services:
               api: {start: [api]}
               files: {start: [files], ports: {http: 9000}}
-            http: {to: "api:8000", headers: {Authorization: secret}}
+            http: {to: "api:8000", headers: {Authorization: secret}, expired: [401, 200 log in]}
             """;
 
     private record Received(String server, String line, Headers headers, String text) {}
@@ -337,6 +337,36 @@ final class RequestsTest {
         assertThat(buy(operation, "303|Location: /7", "200 sold out"))
                 .isInstanceOf(Completion.Refused.class);
         assertThat(buy(operation, "307|Location: /7", "503")).isInstanceOf(Completion.Failed.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"POST", "PUT", "DELETE"})
+    void aSeeOtherToTheSamePathElsewhereIsFollowedWithAGetAndIsUnknown(String method)
+            throws Exception {
+        String operation = "{http: %s /k, body: x, redirects: 2%s}";
+        String seeOther = "303|Location: http://files:9000/k?leader";
+
+        assertUnknown(buy(operation.formatted(method, ""), seeOther, "200 7"), "ok: [303]");
+        assertThat(lines()).containsExactly(method + " /k", "GET /k?leader");
+        assertThat(buy(operation.formatted(method, ", ok: [303]"), seeOther))
+                .isInstanceOf(Completion.Ok.class);
+        assertThat(buy(operation.formatted(method, ""), "303|Location: /k", "200 7"))
+                .isEqualTo(Completion.saw(7));
+    }
+
+    @Test
+    void aChangeIsNotRepeatedIfThePageAfterItAsksForALogin() throws Exception {
+        String description =
+                """
+                operations:
+                  login: {at: session, http: POST /login}
+                  buy: {http: POST /orders, redirects: 1}
+                """;
+
+        assertUnknown(
+                invoke(description, "buy", "200", "303|Location: /7", "200 log in"),
+                "after a redirect of the change");
+        assertThat(lines()).containsExactly("POST /login", "POST /orders", "GET /7");
     }
 
     @Test

@@ -219,6 +219,10 @@ public final class UncheckedErrors {
                     "A client may have lost its session: if it should log in again then, add  expired: [%s]  under http"
                             .formatted(status));
         }
+        if (!takesChecks && !isRead && status == 303) {
+            return Optional.of(
+                    "Add  ok: [303]  to the operation if the request was done then, or  fail: [303]  if it was not");
+        }
         if (!takesChecks && status / 100 == 3) {
             return Optional.of("To follow it to the leader, add  redirects: 2  to the operation");
         }
