@@ -87,7 +87,9 @@ final class DockerJavaLauncher implements ContainerLauncher {
     /// The engine of `DOCKER_HOST` or of Docker's context. If neither names one and the machine's own is missing or closed
     /// to this user, it is the user's rootless Docker or Podman.
     static DockerClientConfig config() {
-        DockerClientConfig usual = DefaultDockerClientConfig.createDefaultConfigBuilder().build();
+        DockerSettings settings = DockerSettings.ofUser();
+        DockerClientConfig usual =
+                settings.applyTo(DefaultDockerClientConfig.createDefaultConfigBuilder());
         String runtime = System.getenv("XDG_RUNTIME_DIR");
         if (runtime == null
                 || System.getenv("DOCKER_HOST") != null
@@ -100,9 +102,9 @@ final class DockerJavaLauncher implements ContainerLauncher {
                 .filter(Files::isWritable)
                 .findFirst()
                 .<DockerClientConfig>map(socket ->
-                        DefaultDockerClientConfig.createDefaultConfigBuilder()
-                                .withDockerHost("unix://" + socket)
-                                .build())
+                        settings.applyTo(
+                                DefaultDockerClientConfig.createDefaultConfigBuilder()
+                                        .withDockerHost("unix://" + socket)))
                 .orElse(usual);
     }
 
