@@ -12,33 +12,37 @@ import java.util.stream.Stream;
 /// Packages of this machine's Debian or Ubuntu release. They are unpacked but not installed: nothing is started, and nothing
 /// outside the cache changes. The package manager verifies them with its signed lists.
 ///
-/// @param names all necessary packages, because dependencies are not added
+/// @param names the packages with the system's own files. Those of their dependencies that this machine lacks are added
 record DebianPackages(List<String> names) implements Fetched.Source {
-    /// The names of the packages in this release. For 64-bit times, Debian 13 and Ubuntu 24.04 renamed many libraries: `libaio1` became
-    /// `libaio1t64`.
+    /// A package that apt would install. For an upgrade, the installed version in brackets would come before the parenthesis.
+    private static final Pattern NEW_PACKAGE = Pattern.compile("(?m)^Inst (\\S+) \\(");
+
+    /// Returns the names, and the further packages that an installation would add to this machine.
     ///
-    /// @param policy the answer of `apt-cache policy`, which has each package and its candidate
-    static List<String> inRelease(List<String> names, String policy) {
-        return names.stream()
-                .map(it -> has(it, policy) || !has(it + "t64", policy) ? it : it + "t64")
+    /// @param simulation the output of `apt-get --simulate install`
+    List<String> addDependencies(String simulation) {
+        return Stream.concat(
+                        names.stream(),
+                        NEW_PACKAGE.matcher(simulation).results().map(match -> match.group(1)))
+                .distinct()
                 .toList();
     }
 
-    private static boolean has(String name, String policy) {
-        String candidate = "(?m)^%s:\\R(?: .*\\R)*?  Candidate: \\d".formatted(Pattern.quote(name));
-        return Pattern.compile(candidate).matcher(policy).find();
-    }
-
-    private List<String> inThisRelease() throws IOException {
-        List<String> command = new ArrayList<>(List.of("apt-cache", "policy"));
-        names.forEach(name -> command.addAll(List.of(name, name + "t64")));
-        return inRelease(names, Commands.run(command, Path.of("/")));
+    private static String runApt(String arguments, List<String> packages, Path folder)
+            throws IOException {
+        List<String> command = new ArrayList<>(List.of(("apt-get " + arguments).split(" ", -1)));
+        command.addAll(packages);
+        try {
+            return Commands.run(command, folder);
+        } catch (IOException e) {
+            throw new IOException(e.getMessage() + " (does apt-get update help?)", e);
+        }
     }
 
     /// The number of packages. Their size is left out, because apt takes seconds to load its lists, and `ordeal systems` asks for each version.
     @Override
     public String contents() {
-        return Plural.plain(names.size(), "Debian package");
+        return Plural.plain(names.size(), "Debian package") + " with dependencies";
     }
 
     @Override
@@ -47,21 +51,16 @@ record DebianPackages(List<String> names) implements Fetched.Source {
             throw new IOException("there is no apt-get on this machine: install the system");
         }
         Path packages = Files.createDirectory(folder.resolve("packages"));
-        List<String> command =
-                new ArrayList<>(
-                        List.of("apt-get", "-o", "APT::Sandbox::User=root", "-qq", "download"));
-        try {
-            command.addAll(inThisRelease());
-            Commands.run(command, packages);
-        } catch (IOException e) {
-            throw new IOException(e.getMessage() + " (does apt-get update help?)", e);
-        }
+        List<String> needed =
+                addDependencies(
+                        runApt("--simulate --no-install-recommends install", names, folder));
+        var _ = runApt("-o APT::Sandbox::User=root -qq download", needed, packages);
         List<Path> files;
         try (Stream<Path> all = Files.list(packages)) {
             files = all.sorted().toList();
         }
-        if (files.size() != names.size()) {
-            throw new IOException("apt-get brought %s for %s".formatted(files, names));
+        if (files.size() != needed.size()) {
+            throw new IOException("apt-get brought %s for %s".formatted(files, needed));
         }
         for (Path file : files) {
             Commands.run(

@@ -30,8 +30,8 @@ public record Fetched(
     private static final ToolLog LOG = new ToolLog(Fetched.class);
 
     /// The files in the `pins.txt` beside this class. Each line has the version, perhaps behind the system (`galera@debian`), and a file
-    /// of Maven Central with its bytes and its SHA-256, or a Debian package. All necessary packages are there, because dependencies are
-    /// not added.
+    /// of Maven Central with its bytes and its SHA-256, or a Debian package. All necessary jars are there, because only the dependencies
+    /// of Debian packages are added.
     public static Fetched pinned(Class<?> of, String system, String version, String licence) {
         List<PinnedFiles.Pin> pins = new ArrayList<>();
         List<String> packages = new ArrayList<>();
@@ -98,7 +98,8 @@ public record Fetched(
 
     @Override
     public boolean present() {
-        return Files.isDirectory(place());
+        return Files.isDirectory(place())
+                && sources.stream().allMatch(source -> source.isIn(place()));
     }
 
     @Override
@@ -130,6 +131,7 @@ public record Fetched(
                     for (Source source : sources) {
                         source.into(partial);
                     }
+                    delete(place()); // It may have the files that an earlier release has pinned.
                     Files.move(partial, place(), StandardCopyOption.ATOMIC_MOVE);
                 } finally {
                     delete(partial);
@@ -166,6 +168,11 @@ public record Fetched(
     public interface Source {
         /// A description of the download, with its size if that is pinned. It starts no program.
         String contents();
+
+        /// Whether an earlier download into this folder has the files that are needed today.
+        default boolean isIn(Path folder) {
+            return true;
+        }
 
         /// Downloads all files into an empty folder.
         ///

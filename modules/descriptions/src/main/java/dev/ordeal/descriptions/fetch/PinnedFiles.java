@@ -38,6 +38,14 @@ record PinnedFiles(URI central, Path repository, ProxySelector proxies, List<Pin
 
     /// @param artifact `maven:GROUP:ARTIFACT:VERSION`, or `archive:…` for a jar of which only the archives in it are kept, unpacked
     record Pin(String artifact, long bytes, String sha256) {
+        private boolean isArchive() {
+            return artifact.startsWith("archive:");
+        }
+
+        private Path fileIn(Path folder) {
+            return folder.resolve(Path.of(path()).getFileName());
+        }
+
         private String path() {
             String[] words = artifact.split(":", -1);
             return "%s/%s/%s/%s-%s.jar"
@@ -63,9 +71,16 @@ record PinnedFiles(URI central, Path repository, ProxySelector proxies, List<Pin
     }
 
     @Override
+    public boolean isIn(Path folder) {
+        return pins.stream()
+                .filter(pin -> !pin.isArchive())
+                .allMatch(pin -> Files.exists(pin.fileIn(folder)));
+    }
+
+    @Override
     public void into(Path folder) throws IOException {
         for (Pin pin : pins) {
-            Path file = folder.resolve(Path.of(pin.path()).getFileName());
+            Path file = pin.fileIn(folder);
             Path byHand = folder.resolveSibling(file.getFileName());
             Path local = Files.isRegularFile(byHand) ? byHand : repository.resolve(pin.path());
             if (Files.isRegularFile(local) && sha256(local).equals(pin.sha256)) {
@@ -73,7 +88,7 @@ record PinnedFiles(URI central, Path repository, ProxySelector proxies, List<Pin
             } else {
                 downloadOrExplain(pin, file, byHand);
             }
-            if (pin.artifact.startsWith("archive:")) {
+            if (pin.isArchive()) {
                 unpack(file, folder);
                 Files.delete(file);
             }

@@ -32,9 +32,9 @@ public record Database(
     }
 
     public enum Driver {
-        POSTGRESQL("postgresql", "42.7.4", "BSD-2-Clause", "org.postgresql.Driver"),
+        POSTGRESQL("postgresql", "42.7.15", "BSD-2-Clause", "org.postgresql.Driver"),
         /// Also for MySQL.
-        MARIADB("mariadb-java-client", "3.4.1", "LGPL-2.1", "org.mariadb.jdbc.Driver");
+        MARIADB("mariadb-java-client", "4.0.0", "LGPL-2.1", "org.mariadb.jdbc.Driver");
 
         private final String artifact;
         private final String version;
@@ -71,8 +71,11 @@ public record Database(
                                     "unspecified",
                                     "PGDBNAME",
                                     name);
+                    // This driver would otherwise demand TLS with a trusted certificate.
                     case MARIADB ->
                             Map.of(
+                                    "sslMode",
+                                    "disable",
                                     "connectTimeout",
                                     "5000",
                                     "allowMultiQueries",

@@ -6,55 +6,35 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class DebianPackagesTest {
-    private static final String DEBIAN_12 =
+    private static final String SIMULATION =
             """
-            libaio1:
-              Installed: (none)
-              Candidate: 0.3.113-4
-              Version table:
-                 0.3.113-4 500
-            rsync:
-              Installed: 3.2.7-1
-              Candidate: 3.2.7-1
-            """;
-
-    private static final String DEBIAN_13 =
-            """
-            libaio1:
-              Installed: (none)
-              Candidate: (none)
-              Version table:
-            libaio1t64:
-              Installed: (none)
-              Candidate: 0.3.113-8+b1
-              Version table:
-                 0.3.113-8+b1 500
-            rsync:
-              Installed: (none)
-              Candidate: 3.4.1+ds1-5
+            NOTE: This is only a simulation!
+            The following NEW packages will be installed:
+              libaio1t64 libnuma1 mariadb-server-core
+            Inst libc6 [2.41-12] (2.41-12+deb13u1 Debian:13.2/stable [amd64])
+            Inst libaio1t64 (0.3.113-8+b1 Debian:13.2/stable [amd64])
+            Inst libnuma1 (2.0.19-1 Debian:13.2/stable [amd64]) []
+            Inst mariadb-server-core (1:11.8.3-0+deb13u1 Debian:13.2/stable [amd64])
+            Conf libaio1t64 (0.3.113-8+b1 Debian:13.2/stable [amd64])
             """;
 
     @Test
-    void aPackageHasTheNameOfTheRelease() {
-        List<String> names = List.of("libaio1", "rsync");
-        assertThat(DebianPackages.inRelease(names, DEBIAN_12)).isEqualTo(names);
-        assertThat(DebianPackages.inRelease(names, DEBIAN_13))
-                .containsExactly("libaio1t64", "rsync");
-        assertThat(
-                        DebianPackages.inRelease(
-                                names, DEBIAN_13.substring(DEBIAN_13.indexOf("libaio1t64"))))
-                .containsExactly("libaio1t64", "rsync");
+    void theDependenciesThatTheMachineLacksAreAddedButNoUpgrades() {
+        assertThat(new DebianPackages(List.of("mariadb-server-core")).addDependencies(SIMULATION))
+                .containsExactly("mariadb-server-core", "libaio1t64", "libnuma1");
     }
 
-    /// apt-get then names what is missing.
     @Test
-    void anUnknownPackageKeepsItsName() {
-        assertThat(DebianPackages.inRelease(List.of("libaio1"), "")).containsExactly("libaio1");
+    void aNamedPackageIsFetchedEvenIfItIsInstalled() {
+        assertThat(
+                        new DebianPackages(List.of("rsync"))
+                                .addDependencies("rsync is already the newest version (3.2.7-1)."))
+                .containsExactly("rsync");
     }
 
     @Test
     void packagesAreDescribedWithoutAskingApt() {
         assertThat(new DebianPackages(List.of("libaio1", "rsync")).contents())
-                .isEqualTo("2 Debian packages");
+                .isEqualTo("2 Debian packages with dependencies");
     }
 }

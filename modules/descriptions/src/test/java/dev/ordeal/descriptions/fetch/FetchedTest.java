@@ -97,6 +97,19 @@ final class FetchedTest {
     }
 
     @Test
+    void theDownloadOfAnEarlierReleaseIsReplacedIfItLacksAPinnedFile() throws IOException {
+        Path earlier = Files.createDirectories(fetched().place());
+        Files.writeString(earlier.resolve("a-1.0.jar"), "hello");
+        Files.writeString(earlier.resolve("b-1.9.jar"), "hello");
+        files.put("/m/org/some/a/1.0/a-1.0.jar", "hello");
+        files.put("/m/org/some/b/2.0/b-2.0.jar", "hello");
+        assertThat(fetched().present()).isFalse();
+
+        assertThat(fetched().folder().toFile().list())
+                .containsExactlyInAnyOrder("a-1.0.jar", "b-2.0.jar");
+    }
+
+    @Test
     void whatTheLocalRepositoryHasIsNotDownloaded() throws IOException {
         Path local = folder.resolve("repository/org/some/a/1.0/a-1.0.jar");
         Files.createDirectories(local.getParent());

@@ -22,11 +22,11 @@ public sealed class MariaDb extends SqlSystem implements SelfContained permits G
     private static final Set<Integer> CONFLICTS = Set.of(1020, 1205);
 
     /// Makes the tables of users, with root as the only one. It reads the password from the environment, because all users can read a
-    /// command line.
+    /// command line. The file with the tables is named after MySQL in MariaDB 10, and after MariaDB since 11.
     private static final String BOOTSTRAP_WITH_PASSWORD =
             """
             [ -e data/mysql/global_priv.frm ] || {
-            { echo 'use mysql;'; cat "$0/share/mysql/mysql_system_tables.sql"; cat <<END
+            { echo 'use mysql;'; cat "$0"/share/m*/m*_system_tables.sql; cat <<END
             delete from global_priv;
             insert into global_priv values ('%', 'root', json_object('access', ~0, 'plugin', 'mysql_native_password', 'authentication_string', password('$ROOT_PASSWORD')));
             END
@@ -34,7 +34,7 @@ public sealed class MariaDb extends SqlSystem implements SelfContained permits G
             } &&
             """;
 
-    private static final String RUN_SERVER = "PATH=$0/bin:$0/sbin:$PATH exec \"$@\"";
+    private static final String RUN_SERVER = "PATH=$0/bin:$0/sbin:$0/../bin:$PATH exec \"$@\"";
 
     /// The password of the servers that this adapter has launched. Those of a description that borrows its client have none.
     private volatile String password = "";
@@ -120,9 +120,9 @@ public sealed class MariaDb extends SqlSystem implements SelfContained permits G
     @Override
     protected final Connection connect(Address node) throws IOException, SQLException {
         return Jdbc.connect(
-                download().folder().resolve("mariadb-java-client-3.4.1.jar"),
+                download().folder().resolve("mariadb-java-client-4.0.0.jar"),
                 "org.mariadb.jdbc.Driver",
-                "jdbc:mariadb://" + node + "/ordeal",
+                "jdbc:mariadb://" + node + "/ordeal?sslMode=disable",
                 "root",
                 password,
                 "5000");

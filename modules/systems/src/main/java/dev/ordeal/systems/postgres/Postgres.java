@@ -3,6 +3,7 @@ package dev.ordeal.systems.postgres;
 import dev.ordeal.descriptions.fetch.DebianImage;
 import dev.ordeal.descriptions.sql.Jdbc;
 import dev.ordeal.descriptions.sql.SqlSystem;
+import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.Launch;
@@ -38,8 +39,14 @@ public final class Postgres extends SqlSystem implements ContainerImage, SelfCon
     /// The path of the program in a container.
     private static final Path INSIDE = Path.of("/opt/postgres");
 
+    /// Each pinned archive has programs for Linux on one architecture.
+    private static final List<String> VERSIONS =
+            System.getProperty("os.arch").equals("aarch64")
+                    ? List.of("15.20")
+                    : List.of("15.18", "12.22", "12.3");
+
     public Postgres() {
-        super("postgres", "PostgreSQL", 1, List.of("15.18", "12.22", "12.3"), "serializable");
+        super("postgres", "PostgreSQL", 1, VERSIONS, "serializable");
         ports = List.of(new Port(CLIENT, 5432));
         mode(
                 "repeatable-read",
@@ -66,6 +73,10 @@ public final class Postgres extends SqlSystem implements ContainerImage, SelfCon
 
     /// PostgreSQL refuses to run as root, so root becomes nobody.
     Launch launch(Placement node, String makeData, String... settings) {
+        if (!node.container() && !System.getProperty("os.name").equals("Linux")) {
+            throw new ClusterException(
+                    "the download of PostgreSQL runs only on Linux: test postgres with --cluster docker");
+        }
         Path program = node.container() ? INSIDE : download().place();
         String nobody =
                 node.container()
@@ -104,7 +115,7 @@ public final class Postgres extends SqlSystem implements ContainerImage, SelfCon
     @Override
     protected Connection connect(Address node) throws IOException, SQLException {
         return Jdbc.connect(
-                download().folder().resolve("postgresql-42.7.4.jar"),
+                download().folder().resolve("postgresql-42.7.15.jar"),
                 "org.postgresql.Driver",
                 "jdbc:postgresql://" + node + "/postgres",
                 "postgres",
