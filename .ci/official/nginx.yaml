@@ -1,6 +1,6 @@
 services:
   server:
-    image: &image ${NGINX_IMAGE:-nginx:1.28}
+    image: &image ${NGINX_IMAGE:-nginx:stable}
     healthcheck: {test: "curl -fs http://127.0.0.1/"}
     stop_grace_period: 10s
   client:

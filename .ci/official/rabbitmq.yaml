@@ -1,10 +1,10 @@
 services:
   server:
-    image: ${RABBITMQ_IMAGE:-rabbitmq:4.1-management}
+    image: ${RABBITMQ_IMAGE:-rabbitmq:4-management}
     environment: {RABBITMQ_DEFAULT_USER: test, RABBITMQ_DEFAULT_PASS: test}
     healthcheck: {test: gosu rabbitmq rabbitmq-diagnostics -q check_port_listener 5672}
   client:
-    image: ${NGINX_IMAGE:-nginx:1.28} # for its curl
+    image: ${NGINX_IMAGE:-nginx:stable} # for its curl
     command:
       - |
         api() { curl -fsS --retry 5 --retry-connrefused -u test:test -X "$$1" "http://server:15672/api/$$2" --json "$$3"; }
