@@ -111,6 +111,7 @@ nav:
       - Recorded histories:
           - docs/reference/histories.md
           - docs/reference/checker.md
+          - docs/reference/libraries.md
       - Systems and bugs:
           - docs/reference/systems.md
           - docs/reference/service.md

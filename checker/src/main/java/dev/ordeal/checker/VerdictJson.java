@@ -15,6 +15,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializerBase;
 import dev.ordeal.checker.Compared.Unit;
+import dev.ordeal.checker.io.Library;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -32,6 +33,10 @@ import org.jspecify.annotations.Nullable;
 /// `verdict`, `sentence`, `evidence` (or `progress`) and `details`, and `witnesses` with `key` and `order`. [Verification][dev.ordeal.checker.judge.Verification] needs
 /// these.
 public final class VerdictJson {
+    static {
+        Library.requireJackson();
+    }
+
     private static final ObjectMapper MAPPER =
             JsonMapper.builder()
                     .enable(SerializationFeature.INDENT_OUTPUT)

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.extension.ConditionEvaluationResult.enabled;
 
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Histories;
+import dev.ordeal.checker.io.Library;
+import dev.ordeal.nemesis.cluster.OptionalLibraries;
 import dev.ordeal.nemesis.ssh.SshTarget;
 import dev.ordeal.results.publish.Publication;
 import dev.ordeal.search.regression.RegressionFile;
@@ -59,6 +61,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
         if (inVirtualTime != null) {
             return Stream.of(inVirtualTime);
         }
+        requireLibraries();
         Optional<String> listing = findSetting(context, ListedTest.PROPERTY);
         if (listing.isPresent()) {
             return Stream.of(new TestListing(context, Path.of(listing.get())));
@@ -107,6 +110,24 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
             invocations.add(new Invocation(test, seeds, lock, failures, seed, null, null));
         }
         return invocations.stream();
+    }
+
+    /// Names a library that is too old before a run begins, and not when its reports are written.
+    private static void requireLibraries() {
+        Library.requireJackson();
+        Stream.of(
+                        Library.COMMONS_IO,
+                        Library.AIRCOMPRESSOR,
+                        Library.HTTP_CORE,
+                        Library.SNAKEYAML_ENGINE,
+                        Library.IP_ADDRESS,
+                        Library.JGRAPHT_CORE,
+                        Library.JGRAPHT_IO,
+                        Library.HDR_HISTOGRAM)
+                .forEach(Library::require);
+        if (OptionalLibraries.VIRTUAL_TIME.found()) {
+            Library.ASM.require();
+        }
     }
 
     /// Returns the qualified name of the test, such as `com.example.CacheTest.WhenFull.evicts`. It names the classes that JUnit runs,

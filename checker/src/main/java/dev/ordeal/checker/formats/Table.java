@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 import dev.ordeal.checker.history.HistoryFormatException;
 import dev.ordeal.checker.history.JsonObjects;
 import dev.ordeal.checker.history.Vocabulary;
+import dev.ordeal.checker.io.Library;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,6 +27,10 @@ import org.apache.commons.csv.CSVRecord;
 /// Reads a table (CSV) as JSON objects: each row is one on its own line, whose fields have the names in the first row. Cells are numbers where
 /// they look like one, and JSON where they are a list, an object, `true`, `false` or `null`.
 final class Table {
+    static {
+        Library.COMMONS_CSV.require();
+    }
+
     /// The names of three or more columns.
     private static final Pattern NAMES =
             Pattern.compile("\"?[\\p{L}_][^,;\\t{}\\[\\]:]*([,;\\t][^,;\\t{}\\[\\]:]*){2,}");
@@ -104,6 +109,7 @@ final class Table {
 
     /// @param names what [#names] returned
     static void write(BufferedReader in, String names, Writer out) throws IOException {
+        Library.requireCsvParser();
         char separator = names.replaceAll("[^,;\\t]", "").charAt(0);
         CSVFormat format = CSV.builder().setDelimiter(separator).get();
         long headerLine = 1 + in.lines().takeWhile(line -> !line.equals(names)).count();

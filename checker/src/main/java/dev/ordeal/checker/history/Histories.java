@@ -1,5 +1,6 @@
 package dev.ordeal.checker.history;
 
+import dev.ordeal.checker.io.Library;
 import dev.ordeal.checker.io.TextFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -21,6 +22,10 @@ import java.util.regex.Pattern;
 
 /// Reads histories from files of every known format, and writes them in some.
 public final class Histories {
+    static {
+        Library.requireJackson();
+    }
+
     /// Enough for the first object of most files that write one on many lines.
     private static final int SNIFFED = 1 << 16;
 

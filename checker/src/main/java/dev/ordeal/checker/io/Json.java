@@ -6,6 +6,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 /// The mappers that all modules share, so that each type is analyzed once. Never configure them: for other settings, derive a
 /// `reader()` or a `writer()`, or build a mapper of your own.
 public final class Json {
+    static {
+        Library.requireJackson();
+    }
+
     /// With Jackson's default settings.
     public static final ObjectMapper JSON = new ObjectMapper();
 

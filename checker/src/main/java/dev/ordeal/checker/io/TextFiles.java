@@ -29,6 +29,10 @@ public final class TextFiles {
 
     private static final int CHUNK = 1 << 16;
 
+    static {
+        Library.COMMONS_IO.require();
+    }
+
     private TextFiles() {}
 
     /// The bytes after the byte order mark, if there is one.
