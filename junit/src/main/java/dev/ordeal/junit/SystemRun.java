@@ -1,8 +1,8 @@
 package dev.ordeal.junit;
 
-import dev.ordeal.results.record.NumberedPaths;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
+import dev.ordeal.results.record.NumberedPaths;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.guided.Exploration;

@@ -2,7 +2,6 @@ package dev.ordeal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.search.guided.SearchDirectory;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.cli.Main;
@@ -19,6 +18,7 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.search.guided.Discovery;
 import dev.ordeal.search.guided.Exploration;
 import dev.ordeal.search.guided.Journal;
+import dev.ordeal.search.guided.SearchDirectory;
 import dev.ordeal.search.guided.SearchSummary;
 import dev.ordeal.search.guided.Space;
 import dev.ordeal.search.triage.KnownBugs;

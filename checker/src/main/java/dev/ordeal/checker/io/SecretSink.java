@@ -35,6 +35,10 @@ public interface SecretSink {
     /// Adds the secrets in a command line: those after an option, and those in a word such as `DB_PASSWORD=…`.
     default void addCommand(List<String> words) {
         addText(String.join(" ", words));
+        if (words.stream().anyMatch(word -> word.contains(" "))) {
+            // Only quotes show where a password with spaces ends.
+            addText("'" + String.join("' '", words) + "'");
+        }
         for (String word : words) {
             String[] assignment = word.replaceFirst("^--[\\w-]+=(?=\\w+=)", "").split("=", 2);
             if (assignment.length == 2 && assignment[0].matches("[\\w.-]+")) {

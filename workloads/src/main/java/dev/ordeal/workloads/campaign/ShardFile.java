@@ -2,13 +2,13 @@ package dev.ordeal.workloads.campaign;
 
 import static dev.ordeal.checker.io.Json.JSON;
 
-import dev.ordeal.results.record.NumberedPaths;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.record.NumberedPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.cluster.Drive;
 import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.ToolLog;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.results.record.QuotedSecrets;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
@@ -85,6 +86,7 @@ public final class Session {
         OffsetDateTime now =
                 OffsetDateTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.MILLIS);
         RunDirectory directory = RunDirectory.create(results, now.toLocalDateTime(), title);
+        QuotedSecrets.begin(directory, SystemSecrets.listSecretVariables());
         return new Session(scenario, now, directory, options);
     }
 
@@ -152,6 +154,7 @@ public final class Session {
     private void markAsFailed(Throwable failure) {
         try {
             RecordDigests.failed(directory, Failure.inOneLine(failure));
+            QuotedSecrets.complete(directory);
             addToSite();
         } catch (RecordException e) {
             failure.addSuppressed(e);

@@ -29,6 +29,7 @@ import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.LogInvariant;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.record.RecordedSecrets;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
@@ -43,7 +44,10 @@ import dev.ordeal.results.report.summary.Summary;
 import dev.ordeal.results.report.text.TextReport;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.run.keys.OldData;
+import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +55,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -117,9 +122,10 @@ public record JudgedRun(
     }
 
     /// Judges a run that was judged before, perhaps by somebody else, and rewrites its reports. It [keeps the
-    /// findings][StoredFindings] of checks that do not run.
+    /// findings][StoredFindings] of checks that do not run, and [its pages][KeptPages] if new ones might show a secret.
     public static JudgedRun again(
             RunDirectory directory, @Nullable Path page, Judge judge, Bounds bounds) {
+        RecordedSecrets.registerThoseOfRun(directory);
         RunRecord run = record(directory);
         long began = System.nanoTime();
         Judgement today = judgeRecord(directory, run, judge, bounds);
@@ -128,7 +134,32 @@ public record JudgedRun(
                         || Duration.ofNanos(System.nanoTime() - began).compareTo(bounds.time())
                                 >= 0;
         Judgement kept = StoredFindings.keep(directory, today, wasCutShort);
-        JudgedRun judged = writeReports(directory, run, kept, page);
+        registerSecretsOfSystem(directory);
+        Supplier<ReportedRun> reported =
+                () ->
+                        ReportedRun.in(
+                                directory, directory.facts(), run.history(), run.nodes(), kept);
+        KeptPages keptPages =
+                KeptPages.decide(
+                                directory,
+                                System.getenv(),
+                                () ->
+                                        HtmlReport.of(
+                                                reported.get(),
+                                                new Guidance(
+                                                        NextSteps.listFor(directory, kept),
+                                                        collectRemarks(directory, run, kept))))
+                        .orElse(null);
+        if (keptPages != null && keptPages.hidesSentences()) {
+            return reportVerdictAlone(
+                            directory,
+                            run,
+                            kept.verdict() instanceof Verdict.Valid ? today : kept,
+                            page)
+                    .withNote(keptPages.toNote());
+        }
+        JudgedRun judged =
+                report(directory, run, kept, page, /* rewritesRecord= */ keptPages == null);
         if (kept.verdict() instanceof Verdict.Valid
                 && !(today.verdict() instanceof Verdict.Valid)) {
             // The record stays valid, but this command has not shown that it is.
@@ -153,7 +184,39 @@ public record JudgedRun(
         for (String note : StoredFindings.notes(kept)) {
             judged = judged.withNote(Printable.line(note));
         }
-        return judged;
+        return keptPages == null ? judged : judged.withNote(keptPages.toNote());
+    }
+
+    /// Reports a run without anything that may quote its record. The second page is a copy of the stored one.
+    private static JudgedRun reportVerdictAlone(
+            RunDirectory directory, RunRecord run, Judgement judgement, @Nullable Path page) {
+        Path stored = Files.exists(directory.report()) ? directory.report() : null;
+        if (page != null && stored != null) {
+            try {
+                Files.write(page, Files.readAllBytes(stored));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        JudgedRun alone =
+                ofVerdictAlone(
+                        KeptPages.withoutSentences(judgement, directory), run.history().size());
+        return new JudgedRun(
+                alone.judgement,
+                alone.operations,
+                List.of(),
+                alone.text,
+                alone.text,
+                List.of(),
+                stored);
+    }
+
+    private static void registerSecretsOfSystem(RunDirectory directory) {
+        RunOrigin.in(directory.path())
+                .filter(RunOrigin::belongsToUser)
+                .ifPresentOrElse(
+                        origin -> SystemSecrets.register(origin.description()),
+                        SystemSecrets::registerEnvironment);
     }
 
     /// Runs the judge, and adds what only the folder of the run shows: its bounds, unmatched log invariants, a planted
@@ -183,12 +246,19 @@ public record JudgedRun(
 
     private static JudgedRun writeReports(
             RunDirectory directory, RunRecord run, Judgement judgement, @Nullable Path page) {
+        return report(directory, run, judgement, page, /* rewritesRecord= */ true);
+    }
+
+    private static JudgedRun report(
+            RunDirectory directory,
+            RunRecord run,
+            Judgement judgement,
+            @Nullable Path page,
+            boolean rewritesRecord) {
         // Clear the interrupt that stopped the judge, because file operations would fail with it.
         Thread.interrupted();
         RunFacts facts = directory.facts();
-        RunOrigin.in(directory.path())
-                .filter(RunOrigin::belongsToUser)
-                .ifPresent(origin -> SystemSecrets.register(origin.description()));
+        registerSecretsOfSystem(directory);
         ReportedRun reported =
                 ReportedRun.in(directory, facts, run.history(), run.nodes(), judgement);
         List<String> remarks = collectRemarks(directory, run, judgement);
@@ -196,7 +266,9 @@ public record JudgedRun(
             remarks.addAll(run.facts().hints());
         }
         Guidance guidance = new Guidance(NextSteps.listFor(directory, judgement), remarks);
-        Reports.write(directory, facts, reported, guidance);
+        if (rewritesRecord) {
+            Reports.write(directory, facts, reported, guidance);
+        }
         if (page != null) {
             Folders.write(page, HtmlReport.of(reported, guidance));
         }

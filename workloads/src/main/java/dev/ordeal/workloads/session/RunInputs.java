@@ -160,6 +160,25 @@ public record RunInputs(
         return StoredJson.find(directory.path().resolve(FILE), RunInputs.class);
     }
 
+    /// Lists the variables that the run has inherited, and an environment lacks. Those that a simulation sets itself do not count.
+    List<String> listMissingVariables(Map<String, String> environment) {
+        return listInherited().filter(name -> !environment.containsKey(name)).toList();
+    }
+
+    /// Whether an environment is known to have the values that the run has inherited.
+    boolean hasSameVariables(Map<String, String> environment) {
+        return listInherited()
+                .allMatch(name ->
+                        !user.isEmpty()
+                                && Fingerprints.ofSecret(name, environment.getOrDefault(name, ""))
+                                        .equals(variables.get(name)));
+    }
+
+    private Stream<String> listInherited() {
+        return variables.keySet().stream()
+                .filter(name -> !name.matches("LANG|TZ|HOME|PATH|OPENSSL_ia32cap"));
+    }
+
     /// What is otherwise than in an earlier run, each as a part of a sentence.
     List<String> changesSince(RunInputs earlier) {
         List<String> changes = new ArrayList<>();

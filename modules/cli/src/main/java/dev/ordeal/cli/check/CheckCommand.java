@@ -2,7 +2,6 @@ package dev.ordeal.cli.check;
 
 import static dev.ordeal.workloads.session.ExitCode.BAD_ARGUMENTS;
 
-import java.io.InputStream;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.linear.Linearizability;
 import dev.ordeal.cli.terminal.Choices;
@@ -19,6 +18,7 @@ import dev.ordeal.results.report.findings.EvidenceGraph;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.workloads.campaign.Shard;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;

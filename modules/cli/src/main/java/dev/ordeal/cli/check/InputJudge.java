@@ -16,6 +16,8 @@ import dev.ordeal.checker.history.HistoryFormatException;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.judge.HistoryChecks;
 import dev.ordeal.cli.terminal.Output;
+import dev.ordeal.cli.terminal.RunPath;
+import dev.ordeal.results.record.QuotedSecrets;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.report.files.JUnitReport;
@@ -27,6 +29,7 @@ import dev.ordeal.workloads.session.EnvironmentFailures;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
+import dev.ordeal.workloads.session.StoredSecrets;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Serializable;
@@ -128,8 +131,11 @@ record InputJudge(InputJudge.Settings settings, Path folder, PrintWriter out, Pr
             if (input.run()) {
                 RunDirectory run = RunDirectory.open(file);
                 JudgedRun judged = JudgedRun.again(run, page, judge, bounds);
-                String suite = settings.junit ? JUnitReport.asSuite(run.junit()) : "";
+                String suite = settings.junit ? toSuite(run, judged) : "";
                 return row(path, judged, suite, alone);
+            }
+            if (RunPath.isRun(file.resolveSibling(""))) {
+                StoredSecrets.registerFor(file);
             }
             Optional<String> doubt = settings.files.doubt(file);
             if (doubt.isPresent()) {
@@ -166,6 +172,16 @@ record InputJudge(InputJudge.Settings settings, Path folder, PrintWriter out, Pr
             String details = Failure.details(e, List.of("check", path.toString()));
             return unusable(path, Failure.inOneLine(e) + details, ExitCode.FAILED);
         }
+    }
+
+    /// Returns the stored JUnit XML of a run, unless the check has had to leave the old one.
+    private static String toSuite(RunDirectory run, JudgedRun judged) throws IOException {
+        return QuotedSecrets.isComplete(run)
+                ? JUnitReport.asSuite(run.junit())
+                : JUnitReport.suite(
+                        run.path().getFileName().toString(),
+                        JudgedRun.record(run).history(),
+                        judged.judgement());
     }
 
     private Row row(Path path, JudgedRun judged, String suite, boolean alone) {

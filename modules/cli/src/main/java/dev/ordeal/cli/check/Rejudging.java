@@ -18,6 +18,7 @@ import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.session.StoredFindings;
+import dev.ordeal.workloads.session.StoredSecrets;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -139,6 +140,7 @@ public record Rejudging(int judged, int left, List<Difference> differences) {
         RunDirectory run = new RunDirectory(input.path());
         String name = input.path().getFileName().toString();
         try {
+            StoredSecrets.register(run);
             Judgement before = VerdictJson.read(run.verdict());
             Bounds bounds = input.beside(Bounds.defaults());
             Judgement now = new Judge().judge(JudgedRun.record(run), bounds);

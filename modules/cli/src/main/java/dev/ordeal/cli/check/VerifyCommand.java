@@ -18,6 +18,7 @@ import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
+import dev.ordeal.workloads.session.StoredSecrets;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,6 +89,7 @@ public final class VerifyCommand extends OrdealCommand {
         try {
             if (verdict == null) {
                 RunDirectory directory = RunDirectory.open(path);
+                StoredSecrets.register(directory);
                 file = directory.verdict();
                 record = JudgedRun.record(directory);
                 isOldRun = directory.predatesBounds();

@@ -7,6 +7,7 @@ import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.results.night.Progress;
 import dev.ordeal.results.record.NumberedPaths;
 import dev.ordeal.results.record.PrivateFolders;
+import dev.ordeal.results.record.RecordedSecrets;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.workloads.plan.Scenario;
@@ -43,6 +44,7 @@ final class BugPlans {
         NumberedPaths paths = new NumberedPaths(results.resolve(folder), name, ".json");
         PrivateFolders.createIn(results, paths.parent());
         Path file = written.computeIfAbsent(paths.get(1), _ -> findNext(paths));
+        RecordedSecrets.addQuoted(results, plan.strikes().toString());
         Plans.write(plan, file);
         RunOrigin.writeBeside(file, plan.spec());
         return folder + "/" + file.getFileName();

@@ -6,7 +6,6 @@ import dev.ordeal.cli.terminal.ResultsOption;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.results.publish.Publication;
 import dev.ordeal.results.record.Folders;
-import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.workloads.session.RunOrigin;
 import dev.ordeal.workloads.session.SystemSecrets;
@@ -44,7 +43,7 @@ final class PublishCommand extends OrdealCommand {
                 target);
         Publication publication = new Publication(results.folder());
         publication.forEachTextInData(PublishCommand::registerIfDescription);
-        System.getenv().forEach(Secrets.KNOWN::addVariable);
+        SystemSecrets.registerEnvironment();
         if (ResultsSite.exists(results.folder()) && Files.isWritable(results.folder())) {
             new ResultsSite(results.folder()).removeDeadLinks();
         }

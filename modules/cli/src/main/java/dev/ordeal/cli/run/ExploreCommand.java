@@ -1,6 +1,5 @@
 package dev.ordeal.cli.run;
 
-import dev.ordeal.search.guided.SearchDirectory;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.cli.terminal.Choices;
 import dev.ordeal.cli.terminal.Durations;
@@ -16,6 +15,7 @@ import dev.ordeal.results.report.NextStep;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.guided.Exploration;
 import dev.ordeal.search.guided.Journal;
+import dev.ordeal.search.guided.SearchDirectory;
 import dev.ordeal.search.guided.SearchShard;
 import dev.ordeal.search.guided.SearchSummary;
 import dev.ordeal.search.guided.Space;

@@ -8,6 +8,7 @@ import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.campaign.ShardFile;
 import dev.ordeal.workloads.campaign.ShardedCampaign;
 import dev.ordeal.workloads.session.ExitCode;
+import dev.ordeal.workloads.session.StoredSecrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,7 @@ public final class MergeCommand extends OrdealCommand {
         for (Path path : paths.isEmpty() ? List.of(ShardOption.folder(results.folder())) : paths) {
             files.addAll(under(path));
         }
+        files.forEach(StoredSecrets::registerFor);
         List<ShardedCampaign> campaigns = WrongArgument.ifRefused(() -> ShardedCampaign.in(files));
         return ExitCode.worst(campaigns.stream().map(this::merge).toList()).number();
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.descriptions.compose;
 
+import dev.ordeal.checker.io.SecretFiles;
 import dev.ordeal.nemesis.system.Container.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -7,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -127,6 +129,16 @@ record ServiceMount(
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    /// Reads the settings in the file that a variable of the container names, if this mount brings that file.
+    List<Map.Entry<String, String>> readSettings(String variable, String path) {
+        return source != null && (path + "/").startsWith(target.replaceFirst("/*$", "/"))
+                ? SecretFiles.read(
+                        variable,
+                        source + "/" + path.substring(Math.min(path.length(), target.length())),
+                        Path.of(""))
+                : List.of();
     }
 
     private static Path sourceOf(Value definition, String mode) {

@@ -2,6 +2,7 @@ package dev.ordeal.descriptions.yaml;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.checker.io.SecretFiles;
 import dev.ordeal.descriptions.compose.ProjectFiles;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import java.nio.file.Path;
@@ -28,6 +29,10 @@ final class ConfiguredValues {
                 .fieldNames()
                 .forEachRemaining(name -> found.values.add(Map.entry("service", name)));
         Path here = Objects.requireNonNull(description.toAbsolutePath().getParent());
+        for (JsonNode environment : root.findValues("environment")) {
+            environment.forEachEntry(
+                    (name, value) -> found.addFile(name, value.asText(), root, here));
+        }
         if (root.path("http").has("env")) {
             found.values.addAll(ProjectFiles.variables(here, System.getenv()).entrySet());
         }
@@ -42,6 +47,18 @@ final class ConfiguredValues {
             }
         }
         return found.values;
+    }
+
+    /// Adds the settings in the file that a variable names: one of the user's, or one that the description writes for a node.
+    private void addFile(String variable, String path, JsonNode description, Path here) {
+        values.addAll(SecretFiles.read(variable, path.replace("{here}", here.toString()), here));
+        String inNode = path.replace("{folder}/", "").replace("{data}", "data");
+        for (JsonNode files : description.findValues("files")) {
+            if (files.has(inNode)) {
+                values.addAll(
+                        SecretFiles.listSettings(variable, inNode, files.get(inNode).asText()));
+            }
+        }
     }
 
     private void add(String key, JsonNode value) {

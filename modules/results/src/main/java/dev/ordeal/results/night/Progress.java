@@ -1,6 +1,7 @@
 package dev.ordeal.results.night;
 
 import dev.ordeal.results.migration.NightMigration;
+import dev.ordeal.results.record.RecordedSecrets;
 import dev.ordeal.results.record.StoredJson;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -56,6 +57,7 @@ public record Progress(
     }
 
     public void write(Path results) {
+        RecordedSecrets.addQuoted(results, this);
         StoredJson.write(file(results, night.night()), this);
     }
 

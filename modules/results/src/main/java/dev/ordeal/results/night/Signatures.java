@@ -3,6 +3,7 @@ package dev.ordeal.results.night;
 import dev.ordeal.results.migration.NightMigration;
 import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.record.PrivateFolders;
+import dev.ordeal.results.record.RecordedSecrets;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
 import java.io.IOException;
@@ -35,6 +36,7 @@ public record Signatures(String night, List<Sightings> all, List<Seen> latest) {
 
     /// Empty before the first night.
     public static Signatures read(Path results) {
+        RecordedSecrets.registerThoseOfResults(results);
         return StoredJson.find(
                         file(results),
                         Signatures.class,
@@ -62,6 +64,7 @@ public record Signatures(String night, List<Sightings> all, List<Seen> latest) {
     }
 
     public void write(Path results) {
+        RecordedSecrets.addQuoted(results, this);
         StoredJson.write(file(results), this);
         try {
             // A signature may quote a crash message, and the results directory may be open to

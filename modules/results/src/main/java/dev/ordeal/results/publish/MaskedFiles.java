@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -91,6 +92,26 @@ final class MaskedFiles {
         return part.group("packed") != null
                 ? HtmlPage.packed(decompress(Base64.getDecoder().decode(part.group())))
                 : Secrets.KNOWN.withoutKnownValues(part.group());
+    }
+
+    /// Passes on each text of a page or an XML file, also those in its data.
+    static void forEachText(String markup, Consumer<String> reader) {
+        UnaryOperator<String> visitor =
+                text -> {
+                    reader.accept(text);
+                    return text;
+                };
+        for (MatchResult part : CONTENT.matcher(markup).results().toList()) {
+            if (part.group("json") != null) {
+                var _ = JsonStrings.replace(part.group(), visitor);
+            } else if (part.group("packed") != null) {
+                var _ =
+                        JsonStrings.replace(
+                                decompress(Base64.getDecoder().decode(part.group())), visitor);
+            } else if (part.group("code") == null) {
+                reader.accept(part.group());
+            }
+        }
     }
 
     private static String decompress(byte[] compressed) {

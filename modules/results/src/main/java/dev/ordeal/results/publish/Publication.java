@@ -1,7 +1,5 @@
 package dev.ordeal.results.publish;
 
-import dev.ordeal.results.record.PrivateFolders;
-import dev.ordeal.results.record.RecordedExchanges;
 import dev.ordeal.results.record.RecordedSecrets;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.Secrets;
@@ -44,9 +42,6 @@ public record Publication(Path results) {
                     "corpus/*.json.gz",
                     "shards/*.json");
 
-    /// The folder with the list of the secrets that the [#DATA] quote.
-    private static final String QUOTED_SECRETS = "secrets";
-
     /// Stores with the results those known secrets that occur in files written since `start`. The process that later publishes the results
     /// may have another environment, and would not know what to mask. It stores only secrets that those files already contain.
     public void recordQuotedSecrets(Instant start) throws IOException {
@@ -56,9 +51,7 @@ public record Publication(Path results) {
                 forEachText(file, text -> quoted.addAll(Secrets.KNOWN.findIn(text)));
             }
         }
-        if (!quoted.isEmpty()) {
-            RecordedSecrets.addAll(PrivateFolders.create(results.resolve(QUOTED_SECRETS)), quoted);
-        }
+        RecordedSecrets.addToResults(results, quoted);
     }
 
     /// Passes on each string of the stored data. Among them are the paths of the descriptions, which have secrets too.
@@ -108,12 +101,10 @@ public record Publication(Path results) {
     }
 
     private void registerRecordedSecrets() throws IOException {
-        RecordedSecrets.register(results.resolve(QUOTED_SECRETS));
+        RecordedSecrets.registerThoseOfResults(results);
         for (Path folder : expand("runs/*")) {
             if (isReadableFolder(folder)) {
-                RunDirectory run = new RunDirectory(folder);
-                RecordedSecrets.register(run.nodes());
-                RecordedExchanges.credentials(run).forEach(Secrets.KNOWN::add);
+                RecordedSecrets.registerThoseOfRun(new RunDirectory(folder));
             }
         }
     }

@@ -24,6 +24,9 @@ final class KnownValues {
     /// The spellings by their first characters. A run can have thousands of session tokens.
     private final Map<String, Set<String>> byPrefix = new HashMap<>();
 
+    /// The secrets by those of their spellings that differ from them.
+    private final Map<String, String> originals = new HashMap<>();
+
     private final BitSet firstCharacters = new BitSet();
 
     /// These stay, even if they are secrets too.
@@ -36,8 +39,12 @@ final class KnownValues {
     /// Returns whether it is new.
     boolean add(String value) {
         boolean isNew = false;
+        List<String> spellings = spellings(value);
+        spellings.stream()
+                .filter(spelling -> !spelling.equals(value))
+                .forEach(spelling -> originals.putIfAbsent(spelling, value));
         for (String spelling :
-                Stream.concat(spellings(value).stream(), SecretRemnants.of(value)).toList()) {
+                Stream.concat(spellings.stream(), SecretRemnants.of(value)).toList()) {
             if (Math.min(value.length(), spelling.length()) >= MIN_DISTINCTIVE) {
                 firstCharacters.set(spelling.charAt(0));
                 isNew |=
@@ -68,13 +75,24 @@ final class KnownValues {
                 Unescaped.bytesOf(value.replaceAll("[\\x{10000}-\\x{10ffff}]", "??")));
     }
 
-    /// Returns the secrets in a text, as they are spelled there.
+    /// Returns the secrets in a text without their escapes, or what the text has of them.
     List<String> findIn(String text) {
         BitSet secret = findInAnySpelling(text);
         List<String> found = new ArrayList<>();
         for (int at = secret.nextSetBit(0), end; at >= 0; at = secret.nextSetBit(end)) {
             end = secret.nextClearBit(at);
-            found.add(text.substring(at, end));
+            String spelled = text.substring(at, end);
+            String unescaped = new Unescaped(spelled).text();
+            boolean isPlain =
+                    byPrefix.getOrDefault(
+                                    unescaped.substring(
+                                            0, Math.min(unescaped.length(), MIN_DISTINCTIVE)),
+                                    Set.of())
+                            .contains(unescaped);
+            found.add(
+                    originals.getOrDefault(
+                            unescaped,
+                            originals.getOrDefault(spelled, isPlain ? unescaped : spelled)));
         }
         return found;
     }

@@ -17,14 +17,25 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The secrets that a run has sent, printed or kept, as `nodes/secrets.jsonl` lists them: one JSON string in each line. The file takes them
 /// from a simulation to the process that reports on it, and to whoever writes the reports again later.
+///
+/// A results directory has a list of the same form in `secrets/`, with the secrets that its plans, journals and nights quote.
 public final class RecordedSecrets {
     private static final String FILE = "secrets.jsonl";
+    private static final String OF_RESULTS = "secrets";
+
+    /// The paths in a results directory that may quote the secrets of its list.
+    private static final Pattern STORED_DATA =
+            Pattern.compile(
+                    "(.*)/(?:plans|shards(?:/earlier)?|(?:runs|searches|nights)/[^/]+)/[^/]+");
 
     /// Bounds the memory of a long run against a server that sets a new cookie in each response.
     private static final int MAX_PER_RUN = 50_000;
@@ -69,10 +80,49 @@ public final class RecordedSecrets {
         }
     }
 
-    /// Adds secrets to the list in a folder, unless it has them.
-    public static void addAll(Path folder, Collection<String> secrets) {
+    /// Adds secrets to the list of a results directory, unless it has them.
+    public static void addToResults(Path results, Collection<String> secrets) {
+        if (secrets.isEmpty()) {
+            return;
+        }
+        Path folder = results.resolve(OF_RESULTS);
         Set<String> listed = new HashSet<>(read(folder));
+        PrivateFolders.createIn(results, folder);
         secrets.stream().filter(listed::add).forEach(secret -> append(folder, secret));
+    }
+
+    /// Lists the secrets in data that is about to be stored in a results directory, because the command may be killed at any moment.
+    public static void addQuoted(Path results, Object data) {
+        if (!Secrets.KNOWN.isEmpty()) {
+            addToResults(
+                    results, Secrets.KNOWN.findIn(StoredJson.JSON.valueToTree(data).toString()));
+        }
+    }
+
+    /// Finds the results directory that has this plan, journal or result of a shard; empty if the file is elsewhere.
+    public static Optional<Path> findResultsOf(Path file) {
+        Matcher stored = STORED_DATA.matcher(file.toAbsolutePath().normalize().toString());
+        return stored.matches() ? Optional.of(Path.of(stored.group(1) + "/")) : Optional.empty();
+    }
+
+    /// Adds the list of a results directory to [Secrets#KNOWN].
+    ///
+    /// @throws RecordException if the list cannot be read
+    public static void registerThoseOfResults(Path results) {
+        Path folder = results.resolve(OF_RESULTS);
+        // A user's project may have a `plans` too, and a `secrets` that is a file.
+        if (Files.isDirectory(folder)) {
+            read(folder).forEach(Secrets.KNOWN::addQuoted);
+        }
+    }
+
+    /// Adds all lists of a run to [Secrets#KNOWN].
+    ///
+    /// @throws RecordException if one cannot be read
+    public static void registerThoseOfRun(RunDirectory run) {
+        QuotedSecrets.register(run);
+        register(run.nodes());
+        RecordedExchanges.credentials(run).forEach(Secrets.KNOWN::add);
     }
 
     /// Adds the secrets of a run to [Secrets#KNOWN].
@@ -93,10 +143,12 @@ public final class RecordedSecrets {
     private static List<String> read(Path folder) {
         Path file = folder.resolve(FILE);
         try {
-            return new String(Files.readAllBytes(file), UTF_8)
-                    .lines()
-                    .flatMap(RecordedSecrets::parseLine)
-                    .toList();
+            List<String> lines =
+                    new String(Files.readAllBytes(file), UTF_8).replace("\0", "").lines().toList();
+            if (!lines.stream().allMatch(line -> line.isBlank() || line.startsWith("\""))) {
+                throw new IOException("it is damaged");
+            }
+            return lines.stream().flatMap(RecordedSecrets::parseLine).toList();
         } catch (NoSuchFileException withoutSecrets) {
             return List.of();
         } catch (IOException e) {

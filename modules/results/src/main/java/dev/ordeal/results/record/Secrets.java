@@ -86,6 +86,9 @@ public final class Secrets implements SecretSink {
     /// The last line of a key in Base64 may be too short to be distinctive.
     private static final Pattern SHORT_LINE = Pattern.compile("(?![a-z]+$|\\d+$)[\\w+/=-]{4,5}");
 
+    private static final Pattern SHORT_SETTING =
+            Pattern.compile("(?!(?i:true|false|none)$|\\d+$)\\S{3,5}");
+
     /// A word, or an identifier of a few words, perhaps at the end of a sentence; a small number; or a URL.
     private static final Pattern PROSE =
             Pattern.compile(
@@ -127,6 +130,9 @@ public final class Secrets implements SecretSink {
 
     /// Lines of secrets that are masked only where they are a whole line.
     private final Set<String> shortLines = new HashSet<>();
+
+    /// The values of secret settings that are too short to be masked outside the place of a credential.
+    private final Set<String> shortSettings = new HashSet<>();
 
     /// The results of [#masked] since the last new secret. An application repeats its statements, and the findings of one run report the
     /// same traffic.
@@ -175,6 +181,9 @@ public final class Secrets implements SecretSink {
             addLabelled(value); // `DATABASE` may also be a URL or a connection string.
         } else if (isSecret(name, value)) {
             add(value);
+            if (SHORT_SETTING.matcher(value).matches()) {
+                shortSettings.add(value);
+            }
         } else {
             addLabelled(value);
             addKeysInPaths(name, value);
@@ -213,8 +222,9 @@ public final class Secrets implements SecretSink {
         String start = text.substring(0, Math.min(text.length(), MAX_SEARCHED));
         String lowerCase = start.toLowerCase(Locale.ROOT);
         if (Stream.of(DOUBTFUL_HINTS, TRAFFIC_HINTS, declared.keySet())
-                .flatMap(Collection::stream)
-                .anyMatch(lowerCase::contains)) {
+                        .flatMap(Collection::stream)
+                        .anyMatch(lowerCase::contains)
+                || CommandLogins.HINT.matcher(start).find()) {
             addLabelled(start);
         }
     }
@@ -230,6 +240,11 @@ public final class Secrets implements SecretSink {
                 && Stream.of(value.split("[^A-Za-z0-9]+"))
                         .anyMatch(part ->
                                 !part.matches("[A-Z]?[a-z]{0,16}\\d{0,2}|\\d+|[A-Z]{1,10}"));
+    }
+
+    /// Whether a variable with this name has a secret, whatever its value is.
+    public static boolean isSecretName(String name) {
+        return isSecret(name, "");
     }
 
     private static boolean isSecret(String name, String value) {
@@ -275,9 +290,39 @@ public final class Secrets implements SecretSink {
         return values.size();
     }
 
-    /// Returns the known secrets in a text, as they are spelled there.
+    /// Returns the known secrets that a text quotes. Of one that it quotes only in part, it returns that part.
     public synchronized List<String> findIn(String text) {
-        return distinctive.findIn(text);
+        List<String> found = distinctive.findIn(text);
+        if (shortLines.contains(text.strip())) {
+            found.add(text.strip());
+        }
+        if (shortSettings.stream().anyMatch(text::contains)) {
+            var _ =
+                    replaceInPlaces(
+                            text,
+                            value -> {
+                                if (shortSettings.contains(value)) {
+                                    found.add(value);
+                                }
+                                return value;
+                            });
+        }
+        return found;
+    }
+
+    /// Adds a secret that [#findIn] has returned in another process, which may have known from its name that it is one.
+    synchronized void addQuoted(String value) {
+        add(value);
+        if (value.length() >= MIN_DISTINCTIVE) {
+            maskEverywhere(value);
+        } else if (SHORT_LINE.matcher(value).matches() && shortLines.add(value)) {
+            clearCache();
+        }
+    }
+
+    /// Lists the names that a description has declared secret.
+    synchronized List<String> listDeclaredNames() {
+        return declared.keySet().stream().filter(declared::get).sorted().toList();
     }
 
     /// Adds what a text itself calls a password or token.
@@ -363,6 +408,11 @@ public final class Secrets implements SecretSink {
     private synchronized String replaceInPlaces(String text, UnaryOperator<String> replacement) {
         for (Pattern place : declaredPlaces) {
             text = replace(place, text, replacement);
+        }
+        if (CommandLogins.HINT.matcher(text).find()) {
+            for (Pattern place : CommandLogins.PLACES) {
+                text = replace(place, text, replacement);
+            }
         }
         String lowerCase = text.toLowerCase(Locale.ROOT);
         if (HINTS.stream().noneMatch(lowerCase::contains)) {

@@ -1,25 +1,23 @@
 package dev.ordeal.results.report;
 
-import dev.ordeal.results.report.cause.Explanation;
-import dev.ordeal.results.report.requests.RequestTrail;
-import dev.ordeal.results.report.data.RunData;
-import dev.ordeal.results.report.advice.RunNotes;
-import java.util.Collections;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
-import dev.ordeal.results.record.RecordedExchanges;
 import dev.ordeal.results.record.RecordedSecrets;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
-import dev.ordeal.results.record.Secrets;
+import dev.ordeal.results.report.advice.RunNotes;
+import dev.ordeal.results.report.cause.Explanation;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.findings.Headlines;
 import dev.ordeal.results.report.requests.Damage;
 import dev.ordeal.results.report.requests.RequestLanes;
+import dev.ordeal.results.report.requests.RequestTrail;
+import java.util.Collections;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -50,8 +48,7 @@ public final class ReportedRun {
             History history,
             List<NodeStreams> nodes,
             Judgement judgement) {
-        RecordedSecrets.register(directory.nodes());
-        RecordedExchanges.credentials(directory).forEach(Secrets.KNOWN::add);
+        RecordedSecrets.registerThoseOfRun(directory);
         RunData data =
                 judgement.violated().isEmpty()
                         ? RunData.read(directory, facts, history, nodes)

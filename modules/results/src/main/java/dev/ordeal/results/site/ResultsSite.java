@@ -11,6 +11,7 @@ import dev.ordeal.results.page.Breadcrumbs;
 import dev.ordeal.results.page.RawFiles;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordException;
+import dev.ordeal.results.record.RecordedSecrets;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.results.report.files.RunSummary;
@@ -82,6 +83,7 @@ public record ResultsSite(Path results) {
     /// @param changed the names of runs that are read again
     /// @throws RecordException if the folder cannot be read or written to
     public List<Run> refresh(Set<String> changed) {
+        RecordedSecrets.registerThoseOfResults(results);
         synchronized (THREADS) {
             try (FileChannel file =
                     FileChannel.open(results.resolve(".runs.lock"), CREATE, WRITE)) {

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.Bound;
 import dev.ordeal.results.record.PrivateFolders;
 import dev.ordeal.results.record.RecordException;
+import dev.ordeal.results.record.RecordedSecrets;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.search.application.Share;
@@ -169,6 +170,8 @@ public final class Journal implements AutoCloseable {
     ///
     /// @throws RecordException if it is still running, a newer Ordeal wrote it, or the tested system has changed
     public static Journal resume(Path directory, RunSpec spec, Consumer<String> notes) {
+        RecordedSecrets.findResultsOf(directory.resolve(TRIES))
+                .ifPresent(RecordedSecrets::registerThoseOfResults);
         Journal journal = new Journal(directory, spec);
         try {
             StoredJson.find(directory.resolve(HEADER), ProgramFingerprints.class)
@@ -262,6 +265,8 @@ public final class Journal implements AutoCloseable {
 
     void append(Entry line) {
         ObjectNode json = JSON.<ObjectNode>valueToTree(line).put(VERSION_FIELD, VERSION);
+        RecordedSecrets.findResultsOf(file())
+                .ifPresent(results -> RecordedSecrets.addQuoted(results, json));
         try {
             Files.writeString(
                     file(), JSON.writeValueAsString(json) + "\n", StandardOpenOption.APPEND);

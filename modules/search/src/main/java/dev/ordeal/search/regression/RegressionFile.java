@@ -15,6 +15,7 @@ import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.RestoredProperties;
 import dev.ordeal.workloads.session.RunOrigin;
+import dev.ordeal.workloads.session.StoredSecrets;
 import dev.ordeal.workloads.session.SystemSecrets;
 import dev.ordeal.workloads.workload.JavaTest;
 import dev.ordeal.workloads.workload.TestProperties;
@@ -109,6 +110,7 @@ public final class RegressionFile {
                     "there is no plan " + file + ": name a run directory or a plan.json");
         }
         try {
+            StoredSecrets.registerFor(file.toRealPath());
             ObjectNode json = PlanJson.parse(file);
             return read(json, system.apply(systemOf(json, file.toRealPath())));
         } catch (CharacterCodingException e) {

@@ -1,9 +1,8 @@
 package dev.ordeal.results.report.files;
 
-import dev.ordeal.results.report.summary.Story;
-import dev.ordeal.results.report.text.TextReport;
 import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.results.page.RawFiles;
+import dev.ordeal.results.record.QuotedSecrets;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
@@ -11,7 +10,9 @@ import dev.ordeal.results.report.Guidance;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.html.HtmlReport;
 import dev.ordeal.results.report.summary.FindingCard;
+import dev.ordeal.results.report.summary.Story;
 import dev.ordeal.results.report.summary.StrikeReport;
+import dev.ordeal.results.report.text.TextReport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -44,6 +45,7 @@ public final class Reports {
                 }
             }
             VerdictJson.write(file, run.judgement());
+            QuotedSecrets.complete(directory);
             StrikeReport.of(run.history()).write(directory);
             file = directory.junit();
             String text = TextReport.of(run);

@@ -18,6 +18,7 @@ import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.checker.reach.TestedMistake;
 import dev.ordeal.checker.sufficiency.FaultCounts;
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.record.QuotedSecrets;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
@@ -227,6 +228,7 @@ public record RunSummary(
                     null);
         }
         try {
+            QuotedSecrets.register(directory);
             if (Files.exists(directory.verdict())) {
                 return judged(facts, directory.verdict());
             }
@@ -249,7 +251,15 @@ public record RunSummary(
     }
 
     private static RunSummary without(RunFacts facts, String verdict, String sentence) {
-        return of(facts, verdict, sentence, List.of(), List.of(), List.of(), Map.of(), null);
+        return of(
+                facts,
+                verdict,
+                Secrets.KNOWN.masked(sentence),
+                List.of(),
+                List.of(),
+                List.of(),
+                Map.of(),
+                null);
     }
 
     private static String message(Exception e) {
