@@ -13,6 +13,7 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.report.html.HtmlReport;
 import dev.ordeal.results.report.html.ReadsPerNode;
 import dev.ordeal.results.report.html.ReportSectionTest;
+import dev.ordeal.results.report.words.Descriptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
