@@ -62,7 +62,7 @@ public final class HeldLocks extends DataRules {
     }
 
     public static String name(LockExpiry expiry) {
-        return expiry.equals(LockExpiry.UNSTATED) ? NAME : NAME + " " + expiry.text();
+        return expiry instanceof LockExpiry.Unstated ? NAME : NAME + " " + expiry.text();
     }
 
     /// The statement in the name of such a check; empty for other checks.

@@ -14,7 +14,8 @@ import java.nio.file.Path;
 record JepsenJsonFormat(String name) implements HistoryFormat {
     @Override
     public boolean recognizes(Beginning file) {
-        return (file.fits("\\[\\s*\\{\\s*\".*") || JsonObjects.isWrapped(file.text()))
+        return (file.fits("\\[\\s*\\{\\s*\".*")
+                        || (file.text().startsWith("{") && JsonObjects.isWrapped(file.text())))
                 && !Envelope.recognized(file)
                 && !PorcupineEvents.recognizes(file);
     }

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -28,11 +29,13 @@ record LogFormat(String name, boolean log) implements HistoryFormat {
             Pattern.compile(
                     "(?:.*?\\s)??(\\d+|:nemesis[\\w-]*)\\s+:(invoke|ok|fail|info)\\s+:([\\w-]+)(?:\\s+(.*))?");
 
-    private static final String TXT = "(?:\\d+|:nemesis[\\w-]*)\\s+:(?:invoke|ok|fail|info)\\s.*";
+    private static final Pattern TXT =
+            Pattern.compile("(?:\\d+|:nemesis[\\w-]*)\\s+:(?:invoke|ok|fail|info)\\s.*");
+    private static final Pattern KEYWORD = Pattern.compile(":[\\w-]+");
 
     @Override
     public boolean recognizes(Beginning file) {
-        boolean bare = file.firstLine().matches(TXT);
+        boolean bare = TXT.matcher(file.firstLine()).matches();
         // A log begins with events before the first operation.
         return log
                 ? !bare
@@ -48,7 +51,8 @@ record LogFormat(String name, boolean log) implements HistoryFormat {
 
     @Override
     public History read(Path file, Import how) throws IOException {
-        JepsenEvents events = new JepsenEvents(how, FileClock.of(file, how));
+        // These lines have no times.
+        JepsenEvents events = new JepsenEvents(how, FileClock.of(List.of(), null));
         try (BufferedReader in = Histories.reader(file)) {
             boolean whole = Histories.endsWithNewline(file);
             String next = in.readLine();
@@ -123,6 +127,6 @@ record LogFormat(String name, boolean log) implements HistoryFormat {
     /// The name of an error without its colon, or the text.
     private static String reason(String error) {
         String text = error.strip();
-        return text.matches(":[\\w-]+") ? text.substring(1) : text;
+        return KEYWORD.matcher(text).matches() ? text.substring(1) : text;
     }
 }

@@ -39,6 +39,14 @@ public final class ClientFiles {
     private static final Pattern OF_A_RUN =
             Pattern.compile("(?i)(?<![a-z])(?:run|seed|trial|round)[-_. ]?(\\d+)");
 
+    /// The formats that have no JSON objects.
+    private static final List<HistoryFormat> JEPSEN_TEXTS =
+            List.of(
+                    Formats.JEPSEN_LOG,
+                    Formats.JEPSEN_TXT,
+                    Formats.JEPSEN_EDN,
+                    Formats.PORCUPINE_KV);
+
     private ClientFiles() {}
 
     /// The files of a folder that has such a history; otherwise empty.
@@ -60,7 +68,8 @@ public final class ClientFiles {
         }
     }
 
-    /// The histories among these files, and in the folders that are named after clients.
+    /// The histories among these files, and in the folders that are named after clients. Empty if the first one has a format that cannot
+    /// be joined, so that the others need not be opened.
     private static List<Path> histories(List<Path> all) throws IOException {
         List<Path> files = new ArrayList<>();
         for (Path file : all) {
@@ -71,10 +80,13 @@ public final class ClientFiles {
                     inner.sorted().filter(ClientFiles::isHistory).forEach(files::add);
                 }
             } else if (isHistory(file)) {
+                if (files.isEmpty() && JEPSEN_TEXTS.contains(Histories.sniff(file))) {
+                    return List.of();
+                }
                 files.add(file);
             }
         }
-        return files;
+        return List.copyOf(files);
     }
 
     private static boolean isHistory(Path file) {

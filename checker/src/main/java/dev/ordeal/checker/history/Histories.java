@@ -6,7 +6,6 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.LineNumberReader;
 import java.io.RandomAccessFile;
 import java.io.StringReader;
 import java.io.StringWriter;
@@ -160,7 +159,10 @@ public final class Histories {
 
     /// Recognizes the format of a file, or throws a [HistoryFormatException].
     public static HistoryFormat sniff(Path file) {
-        String head = head(file);
+        return sniffHead(head(file));
+    }
+
+    private static HistoryFormat sniffHead(String head) {
         if (head.startsWith("JEPSEN")) {
             throw new HistoryFormatException(JEPSEN_BINARY);
         }
@@ -193,16 +195,17 @@ public final class Histories {
     /// Recognizes the format of a file while a folder is searched; empty for what is no history or cannot be read.
     public static Optional<HistoryFormat> recognized(Path file) {
         try {
+            String head = head(file);
             // Jepsen's verdict quotes operations.
             if (file.endsWith("results.edn")
                     && (Files.exists(file.resolveSibling("history.edn"))
-                            || head(file).contains(":valid?"))) {
+                            || head.contains(":valid?"))) {
                 return Optional.empty();
             }
-            HistoryFormat format = sniff(file);
+            HistoryFormat format = sniffHead(head);
             boolean operations = List.of(Formats.OPERATIONS, Formats.ETCD).contains(format);
             return Optional.of(format)
-                    .filter(known -> operations || OPERATION.matcher(head(file)).find());
+                    .filter(known -> operations || OPERATION.matcher(head).find());
         } catch (HistoryFormatException | UncheckedIOException e) {
             return Optional.empty();
         }
@@ -222,18 +225,26 @@ public final class Histories {
         StringBuilder head = new StringBuilder();
         char[] some = new char[1 << 13];
         try (PlainFile plain = PlainFile.of(file);
-                LineNumberReader in = new LineNumberReader(reader(plain.path()))) {
-            while (head.length() < (in.getLineNumber() >= SNIFFED_LINES ? SNIFFED : MAX_SNIFFED)) {
-                int read = in.read(some);
-                if (read < 0) {
-                    break;
-                }
+                BufferedReader in = reader(plain.path())) {
+            // The limit doubles, so that a long line is not searched again after each chunk.
+            int limit = SNIFFED;
+            for (int read = in.read(some); read >= 0; read = in.read(some)) {
                 head.append(some, 0, read);
+                if (head.length() >= limit) {
+                    if (limit >= MAX_SNIFFED || hasFirstLines(head)) {
+                        break;
+                    }
+                    limit *= 2;
+                }
             }
             return head.toString();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private static boolean hasFirstLines(StringBuilder head) {
+        return head.toString().lines().skip(SNIFFED_LINES).findAny().isPresent();
     }
 
     /// The same text, but if it is a table, as JSON objects.

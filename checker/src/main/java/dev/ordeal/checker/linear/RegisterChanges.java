@@ -38,7 +38,15 @@ final class RegisterChanges {
             return new Decision.Unfit("there are many values");
         }
         budget.take(12L * ops.part.history().ranks() + 4L * ops.n);
+        int readValues = 0;
+        for (int i = 0; i < ops.n; i++) {
+            readValues |= ops.kind[i] == RegisterOps.READ ? 1 << ops.from[i] : 0;
+        }
         for (int here = 1; here < (1 << ops.values) - 1; here++) {
+            if ((readValues & here) == 0 || (readValues & ~here) == 0) {
+                // Only reads of both groups show a change.
+                continue;
+            }
             Decision broken = new RegisterChanges(ops, here, budget).broken();
             if (broken != null) {
                 return broken;
