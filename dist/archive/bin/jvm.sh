@@ -53,7 +53,7 @@ END
   rm -rf "$samples"
 }
 
-# train_runs CLASS-PATH ARCHIVE: a second archive beside that one, with what plans, judges and reports a run.
+# train_runs CLASS-PATH ARCHIVE: a second archive beside that one, with what plans, judges and reports a run, and what lists and prints.
 train_runs() { train "$1" "$2.runs" -Dordeal.training.runs=true; }
 
 # overridden OPTION: whether the user's options, in $asked, set this -XX option too, or conflict with it.
@@ -75,6 +75,19 @@ overridden() {
   return 1
 }
 
+# has_short_inputs ARGUMENT…: whether the arguments name files or directories, and every file has less than 32 KB.
+has_short_inputs() {
+  for word; do
+    shift
+    case $word in
+      -) return 1 ;;
+      /*) if [ -e "$word" ]; then set -- "$@" "$word"; fi ;;
+      *) if [ -e "./$word" ]; then set -- "$@" "./$word"; fi ;;
+    esac
+  done
+  [ $# -gt 0 ] && [ -z "$(find -L "$@" ! -type d ! \( -type f -size -64 \) -print -quit 2> /dev/null)" ]
+}
+
 # start CLASS-PATH ARCHIVE ARGUMENT…: becomes the command line.
 start() {
   class_path=$1 classes=$2
@@ -88,6 +101,8 @@ start() {
     'sim '* | 'shrink '* | 'nightly '* | 'planted-bugs '* | 'bench sim')
       tuning='-XX:+UseParallelGC -XX:InlineSmallCode=1000 -XX:LoopUnrollLimit=20' ;;
   esac
+  # Without the second compiler, code need not collect a profile for it, which takes a third of a command that lasts a few seconds.
+  brief='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:C1MaxInlineSize=12 -XX:C1MaxInlineLevel=3'
   # A run in virtual time happens in another JVM. This one only plans it and judges a short history, which the second compiler never repays.
   case "$* " in
     'try '* | 'explore '* | 'retest '* | 'bisect '* | 'bench explore '* | 'bench virtual '* | 'run '*--cluster[\ =]virtual\ * | 'run '*--cluster[\ =]*jvm\ *)
@@ -97,10 +112,18 @@ start() {
     # The check of a long history needs the second compiler, and so does the simulator.
     'run '*--time[\ =][0-9][0-9][0-9]* | 'run '*--time[\ =][2-9]m* | 'run '*--time[\ =][0-9][0-9]m* | 'run '*[0-9]h\ * | 'run '*--cluster[\ =]sim\ *) ;;
     # A short run on real nodes shares the cores with them. It has much code and no hot loop, so compiling is a large part of its work.
-    'run '*) tuning='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:C1MaxInlineSize=12 -XX:C1MaxInlineLevel=3' ;;
+    'run '*) tuning=$brief ;;
+    # These only list or print.
+    ' ' | *' --help ' | '--help ' | '-h ' | 'help '* | 'results list '* | 'results compare '* | 'results prune '* | 'systems '* | 'cache '* \
+      | 'init '* | 'schema '* | 'completion '* | 'classpath '* | 'doctor '*) tuning=$brief ;;
+    # Whoever sets a time limit expects a long search, also in a short history.
+    'check '*--time-limit*) ;;
+    'check '*) if has_short_inputs "$@"; then tuning=$brief; fi ;;
   esac
   case "$* " in
-    'try '* | 'explore '* | 'retest '* | 'bisect '* | 'bench explore '* | 'bench virtual '* | 'run '*) if [ -s "$classes.runs" ]; then classes=$classes.runs; fi ;;
+    # The check of a history starts sooner with the smaller archive.
+    'check '*--model* | '--version ' | '-V ') ;;
+    *) if [ -s "$classes.runs" ]; then classes=$classes.runs; fi ;;
   esac
   # Huge pages, where Linux gives them to whoever asks.
   { read -r pages < /sys/kernel/mm/transparent_hugepage/enabled; } 2> /dev/null || pages='[never]'

@@ -153,6 +153,13 @@ public final class Main implements BinaryOutput {
             case "keep" -> Optional.of(KeepCommand.class);
             case "retest" -> Optional.of(RetestCommand.class);
             case "verify" -> Optional.of(VerifyCommand.class);
+            case "results" -> Optional.of(ResultsCommand.class);
+            case "timing" -> Optional.of(TimingCommand.class);
+            case "export" -> Optional.of(ExportCommand.class);
+            case "systems" -> Optional.of(SystemsCommand.class);
+            case "cache" -> Optional.of(CacheCommand.class);
+            case "init" -> Optional.of(InitCommand.class);
+            case "classpath" -> Optional.of(ClassPathCommand.class);
             default ->
                     CommandSource.sources().stream()
                             .filter(source -> source.startsAlone(name))

@@ -1,15 +1,18 @@
 package dev.ordeal.cli;
 
 import dev.ordeal.nemesis.virtual.LinuxCluster;
+import dev.ordeal.results.record.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import picocli.CommandLine;
 
 /// Runs the commands that must start quickly, in one process. The launcher calls it once, so that the JVM archives their classes.
 final class Training {
     private static final int CROWD = 40;
+    private static final int TIMEOUTS = 10;
 
     /// The arguments are histories, and at the end an `ordeal.yaml`.
     public static void main(String[] files) throws IOException {
@@ -20,25 +23,7 @@ final class Training {
         List<String> run = List.of("run", "--system", files[files.length - 1]);
 
         if (Boolean.getBoolean("ordeal.training.runs")) {
-            // The simulator needs nothing of this machine, and nearly the same classes.
-            String results = Path.of(files[0]).resolveSibling("results").toString();
-            Main.commandLine()
-                    .execute(
-                            "run",
-                            "register",
-                            "--cluster",
-                            "sim",
-                            "--time",
-                            "1s",
-                            "--rate",
-                            "30",
-                            "--faults",
-                            "kill",
-                            "--seeds",
-                            "1..1",
-                            "--results",
-                            results);
-            var _ = LinuxCluster.whyNot();
+            runAndInspect(Path.of(files[0]).resolveSibling("results"));
         }
         // Last, because a usual check hides the tested systems from its thread.
         String crowded = writeCrowdedHistory(Path.of(files[0]).resolveSibling("crowded.jsonl"));
@@ -54,8 +39,29 @@ final class Training {
                                 "--consistency",
                                 "sequential"),
                         checkOfJepsen(Path.of(files[0]).resolveSibling("jepsen")),
+                        checkOfTimeouts(Path.of(files[0]).resolveSibling("timeouts")),
                         run)) {
             var _ = Ordeal.withoutPicocli(command);
+        }
+    }
+
+    /// Makes a run, and executes the commands that list and print. The simulator needs nothing of this machine, and nearly the same classes
+    /// as other clusters.
+    private static void runAndInspect(Path results) throws IOException {
+        CommandLine ordeal = Main.commandLine();
+        String run = "run register --cluster sim --time 1s --rate 30 --faults kill --seeds 1..1";
+        List<String> arguments = new ArrayList<>(List.of(run.split(" ")));
+        arguments.add("--results=" + results);
+        ordeal.execute(arguments.toArray(String[]::new));
+        var _ = LinuxCluster.whyNot();
+
+        ordeal.execute("--help");
+        ordeal.execute("systems");
+        ordeal.execute("results", "list", "sim", "--results=" + results);
+        for (Path recorded : Folders.list(results.resolve("runs"))) {
+            for (String command : List.of("check", "verify", "timing")) {
+                ordeal.execute(command, recorded.toString());
+            }
         }
     }
 
@@ -78,18 +84,46 @@ final class Training {
         return Files.write(file, lines).toString();
     }
 
+    /// Writes a directory of logs with many unknown outcomes before a stale read or a lost write, and returns the command that checks it.
+    private static List<String> checkOfTimeouts(Path directory) throws IOException {
+        StringBuilder log = new StringBuilder();
+        for (int process = 1; process <= TIMEOUTS; process++) {
+            log.append(formatLogLines(process, "write", 3 + process % 3, "info"));
+        }
+        for (int value : List.of(1, 2, 1, 2)) {
+            log.append(formatLogLines(0, "write", value, "ok"));
+            log.append(formatLogLines(0, "cas", "[0 1]", "fail"));
+            log.append(formatLogLines(0, "read", value, "ok"));
+        }
+        String read = formatLogLines(0, "read", 1, "ok");
+        Files.createDirectories(directory);
+        Files.writeString(directory.resolve("stale.log"), log + read);
+        Files.writeString(
+                directory.resolve("lost.log"),
+                log
+                        + formatLogLines(0, "write", 1, "ok")
+                        + formatLogLines(0, "write", 0, "ok")
+                        + read.repeat(2));
+        return List.of("check", directory.toString(), "--model", "cas-register");
+    }
+
+    /// The call and the return of an operation in Jepsen's log.
+    private static String formatLogLines(int process, String f, Object value, String outcome) {
+        String line = "INFO jepsen.util - %s :%s :%s %s%n";
+        return line.formatted(process, "invoke", f, value)
+                + line.formatted(process, outcome, f, value);
+    }
+
     /// Writes a directory of violated histories in Jepsen's formats, which need the search, and returns the command that checks it.
     private static List<String> checkOfJepsen(Path directory) throws IOException {
         Files.createDirectories(directory);
-        String log =
-                "INFO jepsen.util - 0 :invoke :%1$s %2$s%nINFO jepsen.util - 0 :%3$s :%1$s %2$s%n";
         Files.writeString(
                 directory.resolve("register.log"),
-                log.formatted("put", 1, "ok").repeat(2)
-                        + log.formatted("cas", "[3 4]", "fail")
-                        + log.formatted("cas", "[1 2]", "ok")
-                        + log.formatted("get", 1, "ok")
-                        + log.formatted("put", 3, "info"));
+                formatLogLines(0, "put", 1, "ok").repeat(2)
+                        + formatLogLines(0, "cas", "[3 4]", "fail")
+                        + formatLogLines(0, "cas", "[1 2]", "ok")
+                        + formatLogLines(0, "get", 1, "ok")
+                        + formatLogLines(0, "put", 3, "info"));
         String edn =
                 "{:process 0 :type :invoke :f :%1$s :key 1 :value \"%2$s\"}%n{:process 0 :type :ok :f :%1$s :key 1 :value \"%2$s\"}%n";
         Files.writeString(

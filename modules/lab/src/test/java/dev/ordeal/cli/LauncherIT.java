@@ -135,6 +135,19 @@ final class LauncherIT {
                 .doesNotContain("TieredStopAtLevel=1");
     }
 
+    @Test
+    void onlyShortHistoriesAreCheckedWithoutTheSecondCompiler() throws IOException {
+        Files.write(folder.resolve("short.jsonl"), new byte[1_000]);
+        String check = "check " + folder + " --model register";
+        assertThat(jvmFlags(check, "ORDEAL_JAVA_OPTS", "")).contains("-XX:TieredStopAtLevel=1");
+        for (String longer : List.of(check + " --time-limit 1h", check + " -", "check a-run")) {
+            assertThat(jvmFlags(longer, "ORDEAL_JAVA_OPTS", ""))
+                    .doesNotContain("TieredStopAtLevel");
+        }
+        Files.write(folder.resolve("long.jsonl"), new byte[100_000]);
+        assertThat(jvmFlags(check, "ORDEAL_JAVA_OPTS", "")).doesNotContain("TieredStopAtLevel");
+    }
+
     @ParameterizedTest
     @CsvSource({"'', gr\\303\\266sse.jsonl", "LC_ALL=C, history.jsonl"})
     void textBeyondAsciiSurvivesWithoutAUtf8Locale(String locale, String escapedName)
@@ -179,7 +192,7 @@ final class LauncherIT {
                 """
                 home=. jdk=$1 jdk_full=25
                 ORDEAL_JAVA_OPTS="$ORDEAL_JAVA_OPTS -XX:+PrintCommandLineFlags -version"
-                . "$0" && start . none "$2"
+                . "$0" && start . none $2
                 """;
         String jdk = System.getProperty("java.home");
         ProcessBuilder shell = new ProcessBuilder("sh", "-c", script, JVM_SCRIPT, jdk, command);
