@@ -1,6 +1,7 @@
 package dev.ordeal.results.site;
 
 import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
@@ -17,6 +18,8 @@ import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.results.report.files.RunSummary;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,6 +28,7 @@ import java.nio.file.Path;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -78,24 +82,32 @@ public record ResultsSite(Path results) {
         return results.resolve("runs.jsonl");
     }
 
-    /// Lists all runs, the latest first, and brings the site up to date.
+    /// Lists all runs, the latest first, and brings the site up to date. It writes nothing if nothing has changed since the last time.
     ///
     /// @param changed the names of runs that are read again
     /// @throws RecordException if the folder cannot be read or written to
     public List<Run> refresh(Set<String> changed) {
         RecordedSecrets.registerThoseOfResults(results);
         synchronized (THREADS) {
+            // The lock file holds the fingerprint of the last update.
             try (FileChannel file =
-                    FileChannel.open(results.resolve(".runs.lock"), CREATE, WRITE)) {
+                    FileChannel.open(results.resolve(".runs.lock"), CREATE, READ, WRITE)) {
                 // The lock ends with the file.
                 var _ = file.lock();
-                List<Run> runs = runs(changed);
-                if (isOurList()) {
-                    Folders.replaceFile(list(), lines(runs));
-                }
-                String index = new IndexPage(results).refresh(runs);
-                if (!Files.exists(page()) || isOurs()) {
-                    Folders.replaceFile(page(), OURS + index);
+                Map<String, Run> known = known();
+                List<Run> runs = runs(known, changed);
+                boolean isCurrent =
+                        changed.isEmpty()
+                                && runs.stream()
+                                        .filter(Run::isUnfinished)
+                                        .allMatch(run -> run.equals(known.get(run.name())))
+                                && Arrays.equals(
+                                        Channels.newInputStream(file).readAllBytes(),
+                                        SiteFingerprint.compute(results));
+                if (!isCurrent) {
+                    file.truncate(0);
+                    write(runs);
+                    file.write(ByteBuffer.wrap(SiteFingerprint.compute(results)));
                 }
                 return runs;
             } catch (NoSuchFileException e) {
@@ -115,6 +127,16 @@ public record ResultsSite(Path results) {
         Path searches = results.resolve("searches");
         for (Path search : Files.isDirectory(searches) ? Folders.list(searches) : List.<Path>of()) {
             Breadcrumbs.unlinkDeleted(SearchPage.file(search), results);
+        }
+    }
+
+    private void write(List<Run> runs) throws IOException {
+        if (isOurList()) {
+            Folders.replaceFile(list(), lines(runs));
+        }
+        String index = new IndexPage(results).refresh(runs);
+        if (!Files.exists(page()) || isOurs()) {
+            Folders.replaceFile(page(), OURS + index);
         }
     }
 
@@ -156,11 +178,11 @@ public record ResultsSite(Path results) {
         refresh(Set.of());
     }
 
-    private List<Run> runs(Set<String> changed) throws IOException {
-        Map<String, Run> known = known();
+    private List<Run> runs(Map<String, Run> known, Set<String> changed) throws IOException {
+        Map<String, Run> deleted = new HashMap<>(known);
         List<Run> runs = new ArrayList<>();
         for (String name : names()) {
-            Run run = known.remove(name);
+            Run run = deleted.remove(name);
             if (run != null && !run.isUnfinished() && !changed.contains(name)) {
                 runs.add(run);
             } else if (directory(name).isRun()) {
@@ -168,7 +190,7 @@ public record ResultsSite(Path results) {
                 runs.add(new Run(name, RunSummary.read(directory(name))));
             }
         }
-        new IndexPage(results).unlinkFromSearches(known.values());
+        new IndexPage(results).unlinkFromSearches(deleted.values());
         return runs;
     }
 

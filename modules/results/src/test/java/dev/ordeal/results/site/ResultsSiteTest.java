@@ -9,6 +9,7 @@ import dev.ordeal.results.report.files.RunSummary;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +77,27 @@ final class ResultsSiteTest {
         assertThat(update()).hasSize(2).contains(before.getFirst());
         assertThat(update(name(first)).getLast().summary().verdict())
                 .isEqualTo(RunSummary.UNFINISHED);
+    }
+
+    @Test
+    void theSiteIsWrittenAgainOnlyAfterAChange() throws IOException {
+        RunDirectory run = SampleRuns.write(results, 1);
+        Files.writeString(run.report(), "");
+        Files.setLastModifiedTime(run.path(), FileTime.fromMillis(0));
+        Path page = results.resolve("index.html");
+        List<Run> runs = update();
+        String written = Files.readString(page);
+        assertThat(update()).isEqualTo(runs);
+        // The page has the time at which it was written.
+        assertThat(page).hasContent(written).content().contains(name(run) + "/report.html");
+
+        Files.delete(run.report());
+        update();
+        assertThat(page).content().doesNotContain(name(run) + "/report.html");
+
+        Files.delete(page);
+        update();
+        assertThat(page).exists();
     }
 
     @Test
