@@ -95,6 +95,7 @@ public final class AnswerTable {
     }
 
     public Meaning meaning(Request request, @Nullable Object answer) {
+        Acceptance.suggestReadings(this, request, answer);
         Meaning meaning = new Wrapping(this, row, rules, request).open(answer);
         if (row == Row.READ || row == Row.SWAP || row == Row.ID || row == Row.ELEMENTS) {
             meaning =

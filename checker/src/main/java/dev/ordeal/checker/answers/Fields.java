@@ -153,6 +153,11 @@ public record Fields(Map<String, @Nullable Object> all) {
         return status("success", first(COMPARED)) == Status.REFUSED;
     }
 
+    /// Whether a field is the HTTP status 202.
+    public static boolean isAccepted(String name, @Nullable Object value) {
+        return matches(name, CODE) && (value + " ").startsWith(Status.HTTP_ACCEPTED + " ");
+    }
+
     /// Whether a status is 0, and its name does not say of which protocol.
     public boolean hasStatusZero() {
         return String.valueOf(first(ANY_CODE)).equals("0") && status() == Status.DONE;

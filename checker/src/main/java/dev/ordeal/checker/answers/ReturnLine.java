@@ -4,6 +4,7 @@ import dev.ordeal.checker.answers.SecondReading.Weight;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The other fields in the line of a return, in any format: `"swapped": false`, `"epoch": 7`. Lines have many that mean nothing, so
@@ -81,6 +82,7 @@ public final class ReturnLine {
         if (!event && Boolean.TRUE.equals(line.first("ok"))) {
             table.shapes.add(Shape.LINE_OK);
         }
+        Acceptance.suggestReadings(table, request, line.without(Set.of(RESULT)).all());
         Fields answer = line.only(this::belongs);
         boolean unusual = line.status() != Status.DONE || line.hasStatusZero();
         if (!isExplained()) {

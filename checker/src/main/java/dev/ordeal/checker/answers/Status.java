@@ -25,6 +25,9 @@ public enum Status implements Meaning {
     /// The SQLSTATE of a transaction that could not be serialized.
     private static final long SERIALIZATION_FAILURE = 40_001;
 
+    /// With this status a server only promises to try (RFC 9110, 15.3.3), so the change may happen later, or never.
+    static final long HTTP_ACCEPTED = 202;
+
     private static final Pattern NO_ERROR =
             Pattern.compile("|0+|none|nil|null|undefined|no|na|noerr(or)?|errnone|false");
 
@@ -229,6 +232,9 @@ public enum Status implements Meaning {
 
     /// Reads a status of HTTP or, up to 16, of gRPC. Only a 1 may also mean success, so it is neither.
     private static Status code(long status) {
+        if (status == HTTP_ACCEPTED) {
+            return UNKNOWN;
+        }
         if (status == 0 || status / 100 == 2) {
             return DONE;
         }

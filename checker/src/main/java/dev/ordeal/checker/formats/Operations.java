@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -112,6 +113,9 @@ final class Operations {
 
     /// Errors of which nobody knows what they mean, with their first lines.
     private final Map<String, Long> unclear = new LinkedHashMap<>();
+
+    /// The rules that would make the operations with the status 202 done, for a note.
+    private final Set<String> acceptedRules = new TreeSet<>();
 
     Operations(Import how) {
         this.names = new OperationNames(how);
@@ -401,6 +405,11 @@ final class Operations {
         if (status == Status.DONE) {
             return new Response("ok", answer(output, fields, request), null, false, others);
         }
+        fields.forEach((name, value) -> {
+            if (Fields.isAccepted(name, value)) {
+                acceptedRules.add(request.f + "." + name + "=202:done");
+            }
+        });
         Denial denial =
                 versioned && request.f.equals("put")
                         ? Denial.MISMATCH
@@ -430,7 +439,7 @@ final class Operations {
         Fields line = new Fields(fields);
         Fields none = new Fields(Map.of());
         Fields inner = output instanceof Map<?, ?> map ? Fields.of(map) : none;
-        if (line.status() == Status.UNKNOWN || inner.status() == Status.UNKNOWN) {
+        if (isUnknownError(line) || isUnknownError(inner)) {
             Object error =
                     Objects.requireNonNullElse(
                             line.error(), Objects.requireNonNullElse(inner.error(), "unknown"));
@@ -446,6 +455,12 @@ final class Operations {
                         ? new Result.Unknown()
                         : new Result.Value(isOnlyOutput ? output : answer);
         return new Response("ok", result, null, false, none);
+    }
+
+    /// The status 202 is no error, so the model decides what it means.
+    private static boolean isUnknownError(Fields response) {
+        return response.only((name, value) -> !Fields.isAccepted(name, value)).status()
+                == Status.UNKNOWN;
     }
 
     /// The version in the response of a line, which the judge compares with the others; null if it has none.
@@ -566,6 +581,11 @@ final class Operations {
 
     List<String> notes() {
         List<String> notes = new ArrayList<>(names.notes());
+        if (!acceptedRules.isEmpty()) {
+            notes.add(
+                    "the status 202 only accepts a request, so its outcome was taken as unknown; --answers %s says otherwise"
+                            .formatted(String.join(",", acceptedRules)));
+        }
         unclear.forEach((error, line) ->
                 notes.add(
                         "line %s: the error \"%s\" was taken for an unknown outcome; if it means success, write ok"
