@@ -169,7 +169,11 @@ final class HistoryLines {
         if (!invokes && line.result != Values.NONE) {
             takeResult(line, f);
         }
-        if (how.conventions().tuples()
+        if (isCasWithKey(line, f)) {
+            line.key = values.element(line.value, 0);
+            int[] pair = {values.element(line.value, 1), values.element(line.value, 2)};
+            line.value = values.ofList(pair, pair.length);
+        } else if (how.conventions().tuples()
                 && (own ? line.value > Values.ABSENT : values.isList(line.value))) {
             if (!values.isList(line.value) || values.listSize(line.value) != 2) {
                 throw new HistoryFormatException(
@@ -393,6 +397,16 @@ final class HistoryLines {
             details.put("value", value);
         }
         return details;
+    }
+
+    /// Whether the line has a `cas` as `[key old new]`. Without `--tuples`, the line must also have that key in its own field.
+    private boolean isCasWithKey(Line line, String f) {
+        if (!f.equals("cas") || !values.isList(line.value) || values.listSize(line.value) != 3) {
+            return false;
+        }
+        int key = values.element(line.value, 0);
+        boolean repeatsKey = key == line.key && how.vocabulary().replies().get(f) == Reply.SUCCESS;
+        return key != Values.ABSENT && (how.conventions().tuples() || repeatsKey);
     }
 
     /// Before a read, its value is unknown. So a pair without a second element is a key; as a value it would spoil every verdict.

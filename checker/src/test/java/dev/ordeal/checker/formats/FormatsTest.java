@@ -171,6 +171,24 @@ class FormatsTest {
         assertThat(back.nemesis()).isEqualTo(history.nemesis());
     }
 
+    @Test
+    void aCasMayHaveItsKeyInFront() throws IOException {
+        History history =
+                read(
+                        """
+                        {:process 0, :type :invoke, :f :cas, :value ["k" nil 2]}
+                        {:process 0, :type :ok, :f :cas, :value ["k" nil 2]}
+                        {:process 0, :type :invoke, :f :cas, :value ["k" [nil 2]]}
+                        {:process 0, :type :ok, :f :cas, :value ["k" [nil 2]]}
+                        """,
+                        Formats.JEPSEN_EDN,
+                        Import.of(Formats.JEPSEN_EDN).withTuples(true));
+
+        assertThat(history.operations()).extracting(Operation::key).containsExactly("k", "k");
+        assertThat(history.operation(0).argument()).isEqualTo(history.operation(1).argument());
+        assertThat(history.operation(0).result()).isEqualTo(history.operation(1).result());
+    }
+
     /// As values, tuples would cause false violations or hide real ones.
     @Test
     void tuplesThatAreReadAsValuesAreRefused() {
