@@ -20,12 +20,15 @@ public sealed interface LockExpiry {
         return new Lease(length);
     }
 
-    /// Reads `never`, `session`, or the length of a lease such as `500ms`, `2s` or `1m`; empty for any other text.
+    /// Reads `never`, `session`, or the length of a lease such as `500ms`, `2.5s` or `1m`; empty for any other text.
     static Optional<LockExpiry> parse(String text) {
         return switch (text) {
             case "never" -> Optional.of(NEVER);
             case "session" -> Optional.of(SESSION);
-            default -> DurationText.parse(text).filter(Duration::isPositive).map(LockExpiry::lease);
+            default ->
+                    DurationText.parse(text)
+                            .filter(length -> length.toMillis() > 0)
+                            .map(LockExpiry::lease);
         };
     }
 

@@ -5,8 +5,6 @@ import static java.util.stream.Collectors.joining;
 import java.math.BigDecimal;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// The units of times in histories.
@@ -19,9 +17,6 @@ public enum TimeUnits {
     /// A unit at the end of a field's name, as in `start_ms`.
     public static final String SUFFIX =
             Stream.of(values()).map(unit -> unit.words).collect(joining("|", "([_-]?(", "))?"));
-
-    private static final Pattern PART = Pattern.compile("(\\d+(?:\\.\\d+)?)(ns|us|ms|s|m|h)");
-    private static final Pattern DURATION = Pattern.compile("(" + PART + ")+");
 
     private final String label;
     private final long nanos;
@@ -58,22 +53,7 @@ public enum TimeUnits {
 
     /// The nanoseconds in a text such as `3ms` or `1m2.5s`, as Go prints them.
     static Optional<BigDecimal> nanos(String duration) {
-        String text = duration.replaceAll("\\s", "").replaceAll("[µμ]s", "us");
-        if (!DURATION.matcher(text).matches()) {
-            return Optional.empty();
-        }
-        BigDecimal sum = BigDecimal.ZERO;
-        Matcher part = PART.matcher(text);
-        while (part.find()) {
-            long unit =
-                    switch (part.group(2)) {
-                        case "h" -> 3_600 * SECONDS.nanos;
-                        case "m" -> 60 * SECONDS.nanos;
-                        default -> labelled(part.group(2)).orElseThrow().nanos;
-                    };
-            sum = sum.add(new BigDecimal(part.group(1)).multiply(BigDecimal.valueOf(unit)));
-        }
-        return Optional.of(sum);
+        return DurationText.parseNanos(duration.replaceAll("\\s", ""));
     }
 
     public static Optional<TimeUnits> labelled(String label) {

@@ -75,11 +75,15 @@ final class FaultTest {
 
     @Test
     void lossesAndDelaysTakeASize() {
-        List<Fault> sized = Faults.parse("network:lossy:5%,network:slow:2s,network:slow:7ms:n2");
+        List<Fault> sized =
+                Faults.parse(
+                        "network:lossy:5%,network:slow:2s,network:slow:1.5s,network:slow:7ms:n2");
 
         assertThat(sized)
                 .extracting(Fault::text)
-                .containsExactly("network lossy:5%", "network slow:2000ms", "network slow:7ms:n2");
+                .containsExactly(
+                        "network lossy:5%",
+                        "network slow:2000ms", "network slow:1500ms", "network slow:7ms:n2");
         assertThat(sized).allMatch(fault -> Faults.named(fault.text()).equals(fault));
     }
 
@@ -89,6 +93,7 @@ final class FaultTest {
         "network:lossy:0.5, a whole share from 1% to 99%",
         "network:lossy:20ms, a whole share from 1% to 99%",
         "network:slow:100, a delay from 1ms to 10s",
+        "network:slow:1.5ms, in whole milliseconds",
         "network:reorder:5%, only the variants lossy"
     })
     void aWrongSizeIsExplained(String text, String advice) {

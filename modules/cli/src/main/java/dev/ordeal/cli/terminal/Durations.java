@@ -5,7 +5,7 @@ import java.time.Duration;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/// Reads durations such as `30s`, `500ms`, `2m`, `1h`.
+/// Reads durations such as `30s`, `500ms`, `1.5h` or `1m30s`.
 public final class Durations implements ITypeConverter<Duration> {
     @Override
     public Duration convert(String text) {

@@ -1,5 +1,6 @@
 package dev.ordeal.descriptions.compose;
 
+import dev.ordeal.checker.history.DurationText;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,8 +18,6 @@ final class Scalars {
                     "(?s)(?<blank>\\s+)|'(?<single>[^']*)'|\"(?<double>(?:[^\"\\\\]++|\\\\.)*+)\"|\\$\\([^)]*\\)|`[^`]*`|\\\\?.");
 
     private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(.)");
-    private static final Pattern DURATION =
-            Pattern.compile("(\\d+(?:\\.\\d*)?|\\.\\d+)(ns|us|µs|ms|s|m|h|d|w)");
 
     private Scalars() {}
 
@@ -64,30 +63,13 @@ final class Scalars {
 
     /// In Go's notation: `1m30s`.
     static Duration duration(String text) {
-        if (!text.equals("0") && !DURATION.matcher(text).replaceAll("").isEmpty()) {
-            throw new IllegalArgumentException(
-                    "this must be a duration such as 500ms, 10s or 1m30s");
+        if (text.isEmpty() || text.equals("0")) {
+            return Duration.ZERO;
         }
-        return Duration.ofNanos(
-                Math.round(
-                        DURATION.matcher(text)
-                                .results()
-                                .mapToDouble(part ->
-                                        Double.parseDouble(part.group(1)) * nanosOf(part.group(2)))
-                                .sum()));
-    }
-
-    private static double nanosOf(String unit) {
-        return switch (unit) {
-            case "ns" -> 1;
-            case "us", "µs" -> 1e3;
-            case "ms" -> 1e6;
-            case "s" -> 1e9;
-            case "m" -> 60e9;
-            case "h" -> 3_600e9;
-            case "d" -> 86_400e9;
-            default -> 7 * 86_400e9;
-        };
+        return DurationText.parse(text)
+                .orElseThrow(() ->
+                        new IllegalArgumentException(
+                                "this must be a duration such as 500ms, 10s or 1m30s"));
     }
 
     /// What a container gets for an unquoted value: Compose parses booleans and numbers, and prints them again. `True` becomes `true`,
