@@ -2,13 +2,13 @@ package dev.ordeal.cli.results;
 
 import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.ResultsOption;
-import dev.ordeal.results.record.RunFacts;
-import dev.ordeal.results.report.files.RunSummary;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.results.site.Run;
+import dev.ordeal.results.site.RunQuery;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -23,8 +23,11 @@ final class ListCommand extends OrdealCommand {
             paramLabel = "WORD",
             arity = "0..*",
             description =
-                    "Only runs with all of these words in their directory, system, workload, faults, cluster, verdict or result.")
+                    "Only runs with all of these words, as in the search box of index.html: a verdict, a system, a fault, a date, seed 17, 3 nodes, or words of the result.")
     private List<String> words = List.of();
+
+    @Option(names = "--seed", paramLabel = "N", description = "Only runs with this seed.")
+    private @Nullable Long seed;
 
     @Option(
             names = "--last",
@@ -40,31 +43,16 @@ final class ListCommand extends OrdealCommand {
     @Override
     public Integer call() {
         List<Run> all = new ResultsSite(results.folder()).refresh(Set.of());
-        List<Run> found = all.stream().filter(this::matches).toList();
+        String query = String.join(" ", words) + (seed == null ? "" : " seed " + seed);
+        List<Run> found = all.stream().filter(new RunQuery(query)::matches).toList();
         List<Run> listed = found.stream().limit(Math.max(0, last)).toList();
         if (json) {
             listed.forEach(run -> out().println(RunTable.json(run)));
             return 0;
         }
         RunTable.print(listed, out());
-        String with = words.isEmpty() ? "" : " with " + String.join(" ", words);
+        String with = query.isBlank() ? "" : " with " + query.strip();
         out().printf(Locale.ROOT, "%,d of %,d runs%s%n", listed.size(), found.size(), with);
         return 0;
-    }
-
-    private boolean matches(Run run) {
-        RunSummary of = run.summary();
-        String faults = String.join(" ", of.faults());
-        String[] searched = {
-            run.name(),
-            of.system(),
-            of.workload(),
-            faults,
-            RunFacts.clusterWord(of.cluster()),
-            of.verdict(),
-            of.sentence()
-        };
-        String text = String.join("\n", searched).toLowerCase(Locale.ROOT);
-        return words.stream().allMatch(word -> text.contains(word.toLowerCase(Locale.ROOT)));
     }
 }

@@ -51,6 +51,7 @@ record IndexPage(Path results) {
         Map<String, Object> data = new LinkedHashMap<>();
         data.put("writtenAt", OffsetDateTime.now(ZoneId.systemDefault()).toString());
         data.put("runs", runs);
+        data.put("searchedTexts", runs.stream().map(RunQuery::describe).toList());
         data.put("searches", searches);
         data.put("nights", latest);
         data.put("outcomes", latest.stream().map(NightOutcome::of).toList());
@@ -64,7 +65,11 @@ record IndexPage(Path results) {
                 resource("index.html"),
                 Map.of("SITESTYLE", resource("site.css")),
                 StoredJson.JSON.writeValueAsString(data),
-                List.of(resource("listing.js"), resource("bug-cards.js"), resource("site.js")));
+                List.of(
+                        resource("listing.js"),
+                        resource("bug-cards.js"),
+                        resource("run-query.js"),
+                        resource("site.js")));
     }
 
     private Signatures memory(List<String> notes) {

@@ -6,7 +6,7 @@
   const NONE = "–";
   const DAY = 86400e3;
 
-  const runs = site.runs.map(({ name, summary }) => {
+  const runs = site.runs.map(({ name, summary }, i) => {
     const f = summary.figures, cluster = summary.cluster === "jvm" ? "one-jvm" : summary.cluster;
     return {
       ...summary, cluster, name, figures: f, at: Date.parse(summary.startedAt) || 0,
@@ -14,10 +14,7 @@
       day: summary.startedAt.slice(0, 10), time: summary.startedAt.slice(11, 16),
       fault: summary.faults.join(", ") || "no faults",
       unknownShare: f && f.operations ? f.unknown / f.operations : null,
-      text: [
-        name, summary.verdict, summary.system, summary.workload, cluster, ...summary.faults, "seed " + summary.seed, summary.sentence, ...summary.violated,
-        summary.bug ? "planted " + summary.bug : "", ...Object.keys(summary.disturbances || {}), ...(summary.bounds || []).map((bound) => "bound " + bound.kind),
-      ].join("\n"),
+      text: site.searchedTexts[i],
     };
   });
   const latest = Math.max(0, ...runs.map((run) => run.at));
@@ -32,10 +29,10 @@
     { name: "cluster", label: "Cluster", options: distinct(runs.map((run) => run.cluster)), accepts: (run, value) => run.cluster === value },
     { name: "days", label: "Period", options: [["1", "last day"], ["7", "last 7 days"], ["30", "last 30 days"]], accepts: (run, value) => run.at > latest - value * DAY },
     { name: "day", options: [], accepts: (run, value) => run.day === value },
-    { name: "text", label: "Search", accepts: (run) => hasWords(run.text) },
+    { name: "text", label: "Search", accepts: (run) => fitsQuery(run) },
   ];
   const chosen = new Map();
-  let hasWords = matchWords("");
+  let fitsQuery = matchRuns("");
   function readAddress() {
     chosen.clear();
     const state = address.read();
@@ -55,7 +52,7 @@
     change();
   }
   function matching() {
-    hasWords = matchWords(chosen.get("text") || "");
+    fitsQuery = matchRuns(chosen.get("text") || "");
     return runs.filter((run) => FILTERS.every((filter) => !chosen.has(filter.name) || filter.accepts(run, chosen.get(filter.name))));
   }
 
@@ -68,6 +65,12 @@
     input.addEventListener("input", () => choose({ [name]: input.value.trim() }));
     inputs.set(name, input);
     form.append(el("label", { for: "by-" + name }, label, input));
+  }
+  /** An address may choose a value that no run has. The filter then gets it as an option, so that it explains the empty table. */
+  function showChoice(input, value) {
+    if (input.options && ![...input.options].some((option) => option.value === value)) input.append(el("option", {}, value));
+    // The search box keeps a space that the reader has just typed.
+    if (input.value.trim() !== value) input.value = value;
   }
   form.addEventListener("submit", (event) => event.preventDefault());
   const clear = el("button", { type: "button" }, "Show all");
@@ -245,7 +248,7 @@
   if (site.searches.length) fill("searches", list.searches(site.searches));
   document.querySelector("header").append(...site.notes.map((note) => el("p", { class: "notice" }, note)));
   function show() {
-    for (const [name, input] of inputs) if (document.activeElement !== input) input.value = chosen.get(name) || "";
+    for (const [name, input] of inputs) showChoice(input, chosen.get(name) || "");
     const found = matching(), originals = found.filter((run) => !list.isShrunk(run.name)), copies = found.length - originals.length;
     clear.hidden = !chosen.size;
     matched.textContent = (chosen.size ? count(found.length) + " of " : "") + plural(runs.length, "run") + (copies ? `, ${plural(copies, "shrunk copy", "shrunk copies")} among them` : "") + (chosen.has("day") ? " · " + chosen.get("day") : "");

@@ -362,4 +362,33 @@ final class SitePageIT {
                         null));
         assertThat(open("")).contains("&lt;img src=x").doesNotContain("<img");
     }
+
+    @Test
+    void theSearchBoxFindsWhatTheCommandFinds() throws Exception {
+        for (int i = 0; i < RunQueryTest.RUNS.size(); i++) {
+            SampleRuns.write(results, i, RunQueryTest.RUNS.get(i));
+        }
+        ResultsSite site = new ResultsSite(results);
+        List<Run> runs = site.refresh(Set.of());
+
+        try (BrowserTab tab = browser.tab(results.resolve("profile"))) {
+            tab.open(site.page(), 1400);
+            for (RunQueryTest.Search search : RunQueryTest.SEARCHES) {
+                tab.evaluate(
+                        "{ const box = document.getElementById('by-text'); box.value = '%s'; box.dispatchEvent(new Event('input')); }"
+                                .formatted(search.query()));
+                assertThat(tab.texts(".runs td.time .muted"))
+                        .as(search.query())
+                        .containsExactlyInAnyOrderElementsOf(
+                                runs.stream()
+                                        .filter(new RunQuery(search.query())::matches)
+                                        .map(run -> "seed " + run.summary().seed())
+                                        .toList());
+            }
+
+            tab.open(URI.create(site.page().toUri() + "#cluster=docker"), 1400);
+            assertThat(tab.texts(".matched")).containsExactly("0 of 3 runs");
+            assertThat(tab.texts("#by-cluster option:checked")).containsExactly("docker");
+        }
+    }
 }
