@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// One entry of `--hosts`: `HOST[=ADDRESS][:/DIRECTORY]`.
@@ -20,18 +21,30 @@ public record SshTarget(String destination, Optional<String> address, String dir
             Pattern.compile(
                     "(?<host>[^-=\\s][^=\\s]*?)(?:=(?<address>[0-9A-Fa-f.:]+?))?(?::(?<directory>/[^/].*))?");
 
-    /// Parses entries with commas between them.
+    /// What `ssh` would take for a name. An IPv6 address has a port only behind brackets.
+    private static final Pattern WITH_PORT = Pattern.compile("([^:]+|[^:]*\\[.*]):\\d+");
+
+    /// Parses entries with commas or line breaks between them.
     ///
     /// @throws IllegalArgumentException with a message for the user
     public static List<SshTarget> parseAll(String typed) {
+        String list = joinLines(typed);
         List<SshTarget> targets =
-                Stream.of(typed.split(",", -1)).map(String::strip).map(SshTarget::parse).toList();
+                Stream.of(list.split(",", -1)).map(String::strip).map(SshTarget::parse).toList();
         if (targets.stream().map(SshTarget::destination).distinct().count() < targets.size()) {
             throw new IllegalArgumentException(
                     "the hosts \"%s\" name one twice: name it once, and it gets several nodes if there are more nodes than hosts"
-                            .formatted(typed));
+                            .formatted(list));
         }
         return targets;
+    }
+
+    /// Turns a list with a host in each line into one with commas. It leaves out empty lines and `#` comments.
+    public static String joinLines(String typed) {
+        return typed.lines()
+                .map(line -> line.replaceFirst("(^|\\s)#.*", "").replaceFirst(",\\s*$", "").strip())
+                .filter(line -> !line.isEmpty())
+                .collect(Collectors.joining(","));
     }
 
     private static SshTarget parse(String typed) {
@@ -39,8 +52,13 @@ public record SshTarget(String destination, Optional<String> address, String dir
         if (!entry.matches()
                 || !Stream.ofNullable(entry.group("address")).allMatch(IpAddresses::isLiteral)) {
             throw new IllegalArgumentException(
-                    "a host must be a destination of ssh, such as db-a or admin@db-a, optionally followed by =IP-ADDRESS and :/DIRECTORY, not \"%s\""
+                    "a host must be a destination of ssh, such as db-a, admin@db-a or ssh://db-a:2222, optionally followed by =IP-ADDRESS and :/DIRECTORY, not \"%s\""
                             .formatted(typed));
+        }
+        if (WITH_PORT.matcher(entry.group("host")).matches()) {
+            throw new IllegalArgumentException(
+                    "ssh would take \"%s\" for the name of a host: to give a port, write ssh://%s, or set Port in your ssh configuration"
+                            .formatted(entry.group("host"), typed));
         }
         return new SshTarget(
                 entry.group("host"),

@@ -29,4 +29,24 @@ final class SshTargetTest {
                 .isThrownBy(() -> SshTarget.parseAll(typed))
                 .withMessageContaining("host");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a\nb", "a\r\nb\r\n", "# staging\n\n  a  # the first\nb\n", "a,\nb"})
+    void readsAHostInEachLine(String typed) {
+        assertThat(SshTarget.parseAll(typed)).isEqualTo(SshTarget.parseAll("a,b"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "db-a:2222",
+                "admin@10.1.2.3:22",
+                "[fd00::4]:2222",
+                "db-a:2222=10.1.2.3:/srv"
+            })
+    void saysHowToGiveAPort(String typed) {
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> SshTarget.parseAll(typed))
+                .withMessageContaining("to give a port, write ssh://" + typed);
+    }
 }

@@ -1,7 +1,12 @@
 package dev.ordeal.cli.terminal;
 
+import dev.ordeal.checker.io.TextFiles;
 import dev.ordeal.nemesis.ssh.SshTarget;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.session.Failure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -19,18 +24,29 @@ public final class HostsOption {
             names = "--hosts",
             paramLabel = "HOSTS",
             description =
-                    "The hosts of --cluster ssh, as your ssh command knows them: db-a,db-b,admin@db-c. Default: the variable ORDEAL_HOSTS.")
+                    "The hosts of --cluster ssh, as your ssh command knows them: db-a,admin@db-b,ssh://db-c:2222. Or the path of a file with a host in each line: ./nodes. Default: the variable ORDEAL_HOSTS.")
     void setHosts(@Nullable String typed) {
         if (typed == null) {
             return;
         }
         try {
-            var _ = SshTarget.parseAll(typed);
+            String hosts = SshTarget.joinLines(readIfFile(typed));
+            var _ = SshTarget.parseAll(hosts);
+            System.setProperty(SshTarget.PROPERTY, hosts);
+        } catch (IOException e) {
+            String problem =
+                    "--hosts: cannot read the file %s: %s".formatted(typed, Failure.inOneLine(e));
+            throw new ParameterException(command.commandLine(), problem, e);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(command.commandLine(), "--hosts: " + e.getMessage(), e);
         }
-        System.setProperty(SshTarget.PROPERTY, typed);
         isGiven = true;
+    }
+
+    /// Returns the text of the file that the option names, or else the same text. An entry for a host has a slash only after a colon.
+    private static String readIfFile(String typed) throws IOException {
+        boolean isPath = typed.matches("[^:,]*/.*|[^:,]*\\.txt");
+        return isPath ? TextFiles.decode(Files.readAllBytes(Path.of(typed))) : typed;
     }
 
     public boolean isGiven() {
