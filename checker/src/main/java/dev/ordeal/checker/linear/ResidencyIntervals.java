@@ -3,9 +3,10 @@ package dev.ordeal.checker.linear;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.history.History;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// addition ends no later than the removal. So between `addTo` and `takeFrom`, if these are in this order, the value is certainly
 /// in the container. An addition with an unknown outcome counts if its value was certainly removed; otherwise it cannot help. A
 /// removal with an unknown outcome and a known value (in a [Part#weakened] part) may happen at any time. If its value is unknown,
-/// it may have removed anything: a witness without it is a witness, but the search decides what it can excuse.
+/// it may have removed anything, and [UnknownRemovals] chooses what.
 final class ResidencyIntervals {
     /// Decides a part whose intervals are each possible alone.
     interface Rules {
@@ -47,26 +48,51 @@ final class ResidencyIntervals {
     /// Removals that found nothing.
     final List<Integer> empties;
 
-    /// The first removal that may have removed any value, or -1.
-    private int wild = -1;
+    /// What the rules have found: the values that are in the way of others, and those of a violation.
+    final Obstacles obstacles;
 
-    /// Whether such removals are assumed to have removed all values without another removal, as early as possible. What is
-    /// impossible even then is a violation, but what is possible has no meaning.
-    private final boolean excusing;
+    Collection<Integer> blamed = List.of();
 
-    private ResidencyIntervals(Part part, ContainerOps ops, boolean excusing, Budget budget) {
-        this.excusing = excusing;
+    /// @param adds by value, its addition or -1
+    /// @param takes by value, its removal or -1
+    /// @param spareRemovals by interval, another optional removal that it may have, or -1
+    private ResidencyIntervals(
+            Part part,
+            ContainerOps ops,
+            int[] adds,
+            int[] takes,
+            IntUnaryOperator spareRemovals,
+            Budget budget) {
         this.part = part;
         this.budget = budget;
-        this.empties = ops.empties;
+        empties = ops.empties;
+        obstacles = new Obstacles(ops.values);
         add = new int[ops.values];
         take = new int[ops.values];
-        Arrays.fill(add, -1);
-        Arrays.fill(take, -1);
         addFrom = new int[ops.values];
         addTo = new int[ops.values];
         takeFrom = new int[ops.values];
         takeTo = new int[ops.values];
+        for (int v = 0; v < ops.values; v++) {
+            budget.step();
+            if (takes[v] >= 0 && part.required(takes[v])) {
+                append(adds[v], takes[v]);
+            } else if (adds[v] >= 0 && part.required(adds[v])) {
+                int spare = spareRemovals.applyAsInt(count);
+                boolean isEarlier = spare >= 0 && (takes[v] < 0 || spare < takes[v]);
+                append(adds[v], isEarlier ? spare : takes[v]);
+            }
+        }
+    }
+
+    private void append(int in, int out) {
+        int v = count++;
+        add[v] = in;
+        take[v] = out;
+        addFrom[v] = part.invokeRank(in);
+        takeTo[v] = out < 0 ? History.NEVER : part.returnRank(out);
+        addTo[v] = Math.min(part.returnRank(in), takeTo[v]);
+        takeFrom[v] = out < 0 ? History.NEVER : Math.max(part.invokeRank(out), addFrom[v]);
     }
 
     static Decision decide(Part part, Rules rules, Budget budget) {
@@ -74,60 +100,44 @@ final class ResidencyIntervals {
         if (ops.known != null) {
             return ops.known;
         }
-        ResidencyIntervals stays = new ResidencyIntervals(part, ops, false, budget);
-        Decision strict = stays.decide(ops, rules);
-        if (!(strict instanceof Decision.Unfit) || stays.wild < 0) {
-            return strict;
-        }
-        Decision relaxed = new ResidencyIntervals(part, ops, true, budget).decide(ops, rules);
-        return relaxed instanceof Decision.NotLinearizable ? relaxed : strict;
-    }
-
-    private Decision decide(ContainerOps ops, Rules rules) {
-        for (int i : ops.takes) {
-            int v = ops.value[i];
-            if (v == ContainerOps.ANY) {
-                wild = wild < 0 ? i : wild;
-            } else if (take[v] < 0 || part.required(i)) {
-                take[v] = i;
-            }
-        }
+        int[] adds = UniqueValueRegister.filled(ops.values);
         for (int i : ops.adds) {
-            if (add[ops.value[i]] >= 0) {
+            if (adds[ops.value[i]] >= 0) {
                 return new Decision.Unfit("a value was added twice");
             }
-            add[ops.value[i]] = i;
+            adds[ops.value[i]] = i;
+        }
+        int[] takes = UniqueValueRegister.filled(ops.values);
+        for (int i : ops.takes) {
+            int v = ops.value[i];
+            if (v != ContainerOps.ANY && (takes[v] < 0 || part.required(i))) {
+                takes[v] = i;
+            }
         }
         for (int v = 0; v < ops.values; v++) {
-            budget.step();
-            int in = add[v];
-            int out = take[v];
-            boolean taken = out >= 0 && part.required(out);
-            if (taken && part.returnRank(out) < part.invokeRank(in)) {
+            int out = takes[v];
+            if (out >= 0 && part.required(out) && part.returnRank(out) < part.invokeRank(adds[v])) {
                 return part.violated(
-                        "%s returned before %s began".formatted(part.words(out), part.words(in)),
+                        "%s returned before %s began"
+                                .formatted(part.words(out), part.words(adds[v])),
                         out);
             }
-            if (!taken && (in < 0 || !part.required(in))) {
-                continue;
-            }
-            if (excusing && !taken && (out < 0 || wild < out)) {
-                out = wild;
-            }
-            int w = count++;
-            add[w] = in;
-            take[w] = out;
-            addFrom[w] = part.invokeRank(in);
-            takeTo[w] = out < 0 ? History.NEVER : part.returnRank(out);
-            addTo[w] = Math.min(part.returnRank(in), takeTo[w]);
-            takeFrom[w] = out < 0 ? History.NEVER : Math.max(part.invokeRank(out), addFrom[w]);
         }
-        return rules.decide(this);
+        Function<IntUnaryOperator, ResidencyIntervals> withRemovals =
+                spare -> new ResidencyIntervals(part, ops, adds, takes, spare, budget);
+        int[] unknown =
+                ops.takes.stream()
+                        .mapToInt(i -> i)
+                        .filter(i -> ops.value[i] == ContainerOps.ANY)
+                        .toArray();
+        return unknown.length == 0
+                ? rules.decide(withRemovals.apply(interval -> -1))
+                : new UnknownRemovals(unknown, withRemovals, rules).decide();
     }
 
-    /// Whether the violations that the intervals show may have an excuse: a removal may have removed any value.
-    boolean isUncertain() {
-        return wild >= 0 && !excusing;
+    /// Whether the value of an interval was not certainly removed.
+    boolean isLeftover(int v) {
+        return takeTo[v] == History.NEVER;
     }
 
     /// The numbers of all intervals.
@@ -158,9 +168,6 @@ final class ResidencyIntervals {
             int taking = empties.get(e);
             moments[e] = free.first(part.invokeRank(taking));
             if (moments[e] >= part.returnRank(taking)) {
-                if (isUncertain()) {
-                    return new Decision.Unfit("a taking of unknown outcome may have emptied it");
-                }
                 List<Integer> there =
                         covering(
                                 part.invokeRank(taking),
@@ -174,6 +181,7 @@ final class ResidencyIntervals {
                         there,
                         taking);
             }
+            obstacles.requireRemoval(moments[e] + 1, part.returnRank(taking));
         }
         return null;
     }
@@ -210,6 +218,7 @@ final class ResidencyIntervals {
 
     /// Makes a violation whose core consists of the certain operations on these values, and others.
     Decision violated(String sentence, Collection<Integer> values, Integer... others) {
+        blamed = values;
         List<Integer> core = new ArrayList<>(List.of(others));
         for (int v : values) {
             for (int i : new int[] {add[v], take[v]}) {

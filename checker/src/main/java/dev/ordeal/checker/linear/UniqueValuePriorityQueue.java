@@ -73,6 +73,10 @@ final class UniqueValuePriorityQueue {
             if (polled[v] >= stays.takeTo[v] && stays.takeTo[v] < History.NEVER) {
                 return violated(stays.take[v], stays.takeFrom[v], stays.takeTo[v], k, " smaller");
             }
+            stays.obstacles.setKey(v, -k);
+            if (!stays.isLeftover(v)) {
+                stays.obstacles.requireRemoval(-k, polled[v] + 1, stays.takeTo[v]);
+            }
             free.occupy(stays.addTo[v], polled[v]);
             stays.put(v, polled[v], moments);
         }
@@ -82,6 +86,7 @@ final class UniqueValuePriorityQueue {
             if (moment >= part.returnRank(empty)) {
                 return violated(empty, from, part.returnRank(empty), stays.count, "");
             }
+            stays.obstacles.requireRemoval(moment + 1, part.returnRank(empty));
             moments.put(empty, moment, 2);
         }
         return moments.witness(part);
@@ -89,10 +94,6 @@ final class UniqueValuePriorityQueue {
 
     /// Reports that some placed value is always in the queue between two events.
     private Decision violated(int taking, int from, int to, int placed, String smaller) {
-        if (stays.isUncertain()) {
-            return new Decision.Unfit(
-                    "a poll of unknown outcome may have taken what seems to be in the way");
-        }
         int[] number = new int[stays.count];
         for (int k = 0; k < stays.count; k++) {
             number[smallestFirst[k]] = k;

@@ -47,6 +47,7 @@ final class UniqueValueQueue {
         if (done.cardinality() < values) {
             return outOfOrder(done);
         }
+        stays.all().forEach(v -> stays.obstacles.requireRemoval(stays.addFrom[v], stays.takeTo[v]));
         int[] moments = new int[stays.empties.size()];
         Decision neverEmpty = stays.emptyMoments(moments);
         return neverEmpty != null ? neverEmpty : witness(order, moments);
@@ -131,10 +132,6 @@ final class UniqueValueQueue {
 
     private Decision wrongOrder(int a, int b) {
         boolean taken = stays.take[a] >= 0;
-        if (stays.isUncertain() && !(taken && part.required(stays.take[a]))) {
-            return new Decision.Unfit(
-                    "a dequeue of unknown outcome may have taken what seems to be left behind");
-        }
         return stays.violated(
                 "%s returned before %s began, yet %s %s"
                         .formatted(

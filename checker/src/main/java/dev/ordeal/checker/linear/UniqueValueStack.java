@@ -108,6 +108,7 @@ final class UniqueValueStack {
     }
 
     private Decision decide() {
+        stays.all().forEach(v -> stays.obstacles.setKey(v, stays.addFrom[v]));
         int[] empty = new int[stays.empties.size()];
         Decision broken = stays.emptyMoments(empty);
         broken = broken != null ? broken : nest();
@@ -142,6 +143,8 @@ final class UniqueValueStack {
                 return withoutBottom(group, first, last);
             }
             int v = stay[bottom];
+            // What is pushed during the time of the group lies above its bottom.
+            stays.obstacles.requireRemoval(first, last, stays.takeTo[v]);
             moments.put(stays.add[v], first - 1, 3);
             if (last < History.NEVER) {
                 tasks.push(new int[] {stays.take[v], last});
@@ -179,10 +182,6 @@ final class UniqueValueStack {
     }
 
     private Decision withoutBottom(Group group, int first, int last) {
-        if (stays.isUncertain()) {
-            return new Decision.Unfit(
-                    "a pop of unknown outcome may have taken what seems to be in the way");
-        }
         int[] values =
                 left.stream()
                         .filter(k -> k >= group.from && k < group.to)
