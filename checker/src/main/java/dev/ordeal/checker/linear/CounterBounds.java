@@ -1,7 +1,6 @@
 package dev.ordeal.checker.linear;
 
 import dev.ordeal.checker.bounds.Budget;
-import dev.ordeal.checker.model.Call;
 import dev.ordeal.checker.model.Counter;
 import dev.ordeal.checker.model.Model;
 import java.util.ArrayList;
@@ -21,16 +20,9 @@ import java.util.stream.IntStream;
 /// For increments by 1 this is exact, by Hall's theorem on the matching of increments to counts. A larger addition may take
 /// effect in parts, which can only excuse. If one did, the search must decide whether whole additions give the same sums.
 final class CounterBounds {
-    private static final long UNSEEN = Long.MIN_VALUE;
-
     private final Part part;
-    private final long initial;
+    private final CounterOps ops;
     private final Budget budget;
-
-    /// For each place: what it adds, and the count after it if it answered one.
-    private final long[] amount;
-
-    private final long[] seen;
 
     /// What each addition has not added yet.
     private final long[] remaining;
@@ -45,50 +37,23 @@ final class CounterBounds {
     private long count;
     private boolean hasSplitAnAddition;
 
-    private CounterBounds(Part part, long initial, Budget budget) {
+    private CounterBounds(Part part, CounterOps ops, Budget budget) {
         this.part = part;
-        this.initial = initial;
+        this.ops = ops;
         this.budget = budget;
-        count = initial;
-        amount = new long[part.size()];
-        seen = new long[part.size()];
-        remaining = new long[part.size()];
+        count = ops.initial();
+        remaining = IntStream.range(0, part.size()).mapToLong(ops::amount).toArray();
         additions = new PriorityQueue<>(Comparator.comparingInt(part::returnRank));
         observers =
                 new PriorityQueue<>(
-                        Comparator.comparingLong(this::countBefore)
-                                .thenComparingLong(i -> amount[i]));
+                        Comparator.comparingLong(ops::countBefore).thenComparingLong(ops::amount));
     }
 
     static Decision decide(Part part, Model<?> model, Budget budget) {
-        CounterBounds counter = new CounterBounds(part, ((Counter) model).initial(), budget);
-        return counter.readCalls((Counter) model)
-                ? counter.sweep()
-                : new Decision.Unfit("it is not only counted up");
-    }
-
-    /// False if the counter can fall or overflow, or an answer is no number.
-    private boolean readCalls(Counter model) {
-        long total = initial;
-        for (int i = 0; i < part.size(); i++) {
-            budget.step();
-            Call call = part.call(i);
-            amount[i] = model.change(call);
-            remaining[i] = amount[i];
-            seen[i] = model.shownCount(call).orElse(UNSEEN);
-            if (total < 0
-                    || amount[i] < 0
-                    || amount[i] > Long.MAX_VALUE - total
-                    || (seen[i] == UNSEEN && model.step(0L, call).isEmpty())) {
-                return false;
-            }
-            total += amount[i];
-        }
-        return true;
-    }
-
-    private long countBefore(int observer) {
-        return seen[observer] < amount[observer] ? -1 : seen[observer] - amount[observer];
+        return CounterOps.read(part, (Counter) model, budget)
+                .filter(ops -> ops.onlyGrows() && ops.initial() >= 0)
+                .map(ops -> new CounterBounds(part, ops, budget).sweep())
+                .orElseGet(() -> new Decision.Unfit("it is not only counted up"));
     }
 
     private Decision sweep() {
@@ -103,7 +68,7 @@ final class CounterBounds {
             }
             while (!placed.get(due)) {
                 budget.step();
-                if ((seen[due] != UNSEEN && countBefore(due) < count) || !advance()) {
+                if ((ops.isObserver(due) && ops.countBefore(due) < count) || !advance()) {
                     return brokenBound(due);
                 }
             }
@@ -114,12 +79,12 @@ final class CounterBounds {
     }
 
     private void invoke(int i) {
-        if (amount[i] == 0 && !part.required(i)) {
+        if (ops.amount(i) == 0 && !part.required(i)) {
             return;
         }
-        if (seen[i] != UNSEEN) {
+        if (ops.isObserver(i)) {
             observers.add(i);
-        } else if (amount[i] > 0) {
+        } else if (ops.amount(i) > 0) {
             additions.add(i);
         } else {
             place(i);
@@ -128,12 +93,13 @@ final class CounterBounds {
 
     /// Places an observer that fits, or else raises the count, but not beyond the next observer. False if nothing can raise it.
     private boolean advance() {
-        long gap = observers.isEmpty() ? Long.MAX_VALUE : countBefore(observers.element()) - count;
+        long gap =
+                observers.isEmpty() ? Long.MAX_VALUE : ops.countBefore(observers.element()) - count;
         if (gap <= 0) {
             // One that the count has passed is reported when it returns.
             int observer = observers.remove();
             if (gap == 0) {
-                count = seen[observer];
+                count = countAfter(observer);
                 place(observer);
             }
             return true;
@@ -153,6 +119,10 @@ final class CounterBounds {
         return true;
     }
 
+    private long countAfter(int observer) {
+        return ops.countBefore(observer) + ops.amount(observer);
+    }
+
     private void place(int i) {
         placed.set(i);
         order.add(part.operation(i));
@@ -161,18 +131,19 @@ final class CounterBounds {
     /// Finds the bound that an observer breaks. There may be none if additions answer their sums.
     private Decision brokenBound(int observer) {
         budget.steps(part.size());
-        long possible = initial;
+        long possible = ops.initial();
         for (int i = 0; i < part.size() && part.invokeRank(i) < part.returnRank(observer); i++) {
-            possible += amount[i];
+            possible += ops.amount(i);
             if (i != observer
                     && part.required(i)
-                    && seen[i] == seen[observer]
-                    && amount[i] > 0
-                    && amount[observer] > 0) {
+                    && ops.isObserver(i)
+                    && countAfter(i) == countAfter(observer)
+                    && ops.amount(i) > 0
+                    && ops.amount(observer) > 0) {
                 return part.violated("", i, observer);
             }
         }
-        return seen[observer] > possible ? part.violated("", observer) : tooLow(observer);
+        return countAfter(observer) > possible ? part.violated("", observer) : tooLow(observer);
     }
 
     /// Goes back to the latest count that, with the additions since, is more than the observer saw.
@@ -182,27 +153,27 @@ final class CounterBounds {
                 Part.sorted(
                         IntStream.range(0, observer)
                                 .filter(precedes)
-                                .filter(i -> seen[i] != UNSEEN),
+                                .filter(i -> ops.isObserver(i)),
                         i -> -part.returnRank(i));
         List<Integer> core = new ArrayList<>(List.of(observer));
-        long allowed = countBefore(observer);
+        long allowed = ops.countBefore(observer);
         int next = 0;
-        for (int i = observer - 1; i >= 0 && allowed >= initial; i--) {
+        for (int i = observer - 1; i >= 0 && allowed >= ops.initial(); i--) {
             for (;
                     next < latestFirst.length
                             && part.returnRank(latestFirst[next]) > part.invokeRank(i);
                     next++) {
-                if (seen[latestFirst[next]] > allowed) {
+                if (countAfter(latestFirst[next]) > allowed) {
                     core.add(latestFirst[next]);
                     return part.violated("", core);
                 }
             }
-            if (amount[i] > 0 && precedes.test(i)) {
+            if (ops.amount(i) > 0 && precedes.test(i)) {
                 core.add(i);
-                allowed -= amount[i];
+                allowed -= ops.amount(i);
             }
         }
-        return allowed < initial
+        return allowed < ops.initial()
                 ? part.violated("", core)
                 : new Decision.Unfit("no bound is broken");
     }

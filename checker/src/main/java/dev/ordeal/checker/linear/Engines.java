@@ -44,6 +44,14 @@ final class Engines {
     /// first turn is that long, so it can prove a late violation before the other searches have ordered all earlier operations.
     private static final long STATES_PASS = 300;
 
+    /// The work for each operation with which [LocalSearch] gets far enough to show its pace.
+    private static final long REPAIR_PASS = 200;
+
+    /// The work of the first search before others join it. Most histories need less.
+    private static final long LOCAL_SEARCH_DELAY = 300_000;
+
+    private static final long PROOF_DELAY = 500_000;
+
     static final Engine SEARCH =
             new Engine(
                     "search", "no other engine knows this model", Engines::any, 0, Search::decide);
@@ -151,13 +159,15 @@ final class Engines {
                             CounterBounds::decide),
                     BANK);
 
-    /// The general searches. The proof without orders joins late, because the cores of the first search explain a violation better.
+    /// The general searches. The proofs without orders join late, because the cores of the first search explain a violation better.
     private static final List<Turns.Entry> SEARCHES =
             List.of(
                     new Turns.Entry(Search::start, 0, SEARCH_PASS),
                     new Turns.Entry(Porcupine::start, 1, 0),
                     new Turns.Entry(Beam::new, 1, 0),
-                    new Turns.Entry(PossibleStates::new, 500_000, STATES_PASS));
+                    new Turns.Entry(LocalSearch::new, LOCAL_SEARCH_DELAY, REPAIR_PASS),
+                    new Turns.Entry(PossibleStates::new, PROOF_DELAY, STATES_PASS),
+                    new Turns.Entry(SumBounds::new, PROOF_DELAY, 0));
 
     /// For deciding: where one search is lost, another may not be.
     static final List<Engine> ALL =
@@ -188,8 +198,15 @@ final class Engines {
         return List.copyOf(engines);
     }
 
-    /// Runs the general searches. For appends, a search of their own has a head start.
+    /// Runs the general searches. A counter has a beam of its own, and for appends, a search of their own has a head start.
     private static Decision takeTurns(Part part, Model<?> model, Budget budget) {
+        Optional<CounterOps> counter =
+                model instanceof Counter known
+                        ? CounterOps.read(part, known, budget)
+                        : Optional.empty();
+        if (counter.isPresent()) {
+            return Turns.decide(listCounterSearches(counter.get()), part, model, budget);
+        }
         ReadTrie trie = ReadTrie.build(part, model, budget).orElse(null);
         if (trie == null) {
             return Turns.decide(SEARCHES, part, model, budget);
@@ -201,6 +218,14 @@ final class Engines {
         long delay = HEAD_START_PER_OPERATION * part.size();
         SEARCHES.forEach(entry -> entries.add(new Turns.Entry(entry.starter(), delay, 0)));
         return Turns.decide(entries, part, model, budget);
+    }
+
+    private static List<Turns.Entry> listCounterSearches(CounterOps ops) {
+        return List.of(
+                new Turns.Entry(Search::start, 0, 0),
+                new Turns.Entry((part, model, own) -> new CounterBeam(part, model, ops, own), 1, 0),
+                new Turns.Entry(LocalSearch::new, LOCAL_SEARCH_DELAY, REPAIR_PASS),
+                new Turns.Entry(SumBounds::new, PROOF_DELAY, STATES_PASS));
     }
 
     private static boolean any(Model<?> model) {

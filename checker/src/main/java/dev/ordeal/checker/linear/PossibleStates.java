@@ -21,8 +21,11 @@ import org.jspecify.annotations.Nullable;
 /// So an operation is judged by those around it, and the time is linear in the length of the history. It gives up on a model such as a
 /// counter, whose states have no end if operations repeat.
 public final class PossibleStates implements Resumable {
-    /// Stands for the engine in a result whose evidence comes from here, and so is not a core.
+    /// Stands for the engine in a result whose evidence comes from here or from [SumBounds], and so is not a core.
     public static final String NAME = "possible-states";
+
+    /// The proofs that try no order.
+    static final List<Turns.Starter> PROOFS = List.of(PossibleStates::new, SumBounds::new);
 
     private static final int MAX_LIVE_STATES = 1024;
     private static final int MAX_STATES_NAMED = 5;
@@ -35,6 +38,10 @@ public final class PossibleStates implements Resumable {
         /// The slots of the open operations that may have taken effect on the way to it.
         final BitSet after = new BitSet();
 
+        /// Where the open operations lead from it, once it has been expanded; without those that leave it as it is.
+        final List<Edge> edges = new ArrayList<>();
+
+        boolean isExpanded;
         boolean isLive;
         boolean isQueued;
 
@@ -47,6 +54,9 @@ public final class PossibleStates implements Resumable {
             this.number = number;
         }
     }
+
+    /// @param slot that of the operation; -1 for an optional one
+    private record Edge(State to, int operation, int slot) {}
 
     private final Part part;
     private final Model<?> model;
@@ -79,14 +89,16 @@ public final class PossibleStates implements Resumable {
         live.add(initial);
     }
 
-    /// Whether these operations of a history are the evidence that this proof gives for their part.
+    /// Whether these operations of a history are the evidence that this proof or that of [SumBounds] gives for their part.
     ///
     /// @throws Exhausted if the budget is used up
     public static boolean confirms(History history, Model<?> model, int[] evidence, Budget budget) {
         return evidence.length > 0
                 && Arrays.stream(Part.split(history, model, budget))
                         .filter(part -> part.place(evidence[0]) >= 0)
-                        .map(part -> new PossibleStates(part, model, budget).finish())
+                        .flatMap(part ->
+                                PROOFS.stream()
+                                        .map(proof -> proof.start(part, model, budget).finish()))
                         .anyMatch(decision ->
                                 decision instanceof Decision.NotLinearizable violated
                                         && Arrays.equals(violated.core(), evidence));
@@ -130,16 +142,27 @@ public final class PossibleStates implements Resumable {
         while (!changed.isEmpty() && live.size() <= MAX_LIVE_STATES) {
             State state = changed.removeFirst();
             state.isQueued = false;
-            for (int s = 0; s < slots.size(); s++) {
-                if (slots.get(s) >= 0) {
-                    apply(state, slots.get(s), s);
-                }
-            }
-            for (int o = 0; o < optional.size(); o++) {
-                apply(state, optional.get(o), -1);
+            if (state.isExpanded) {
+                budget.steps(state.edges.size());
+                transitions.addWork(state.edges.size());
+                state.edges.forEach(edge -> follow(state, edge));
+            } else {
+                expand(state);
             }
         }
         return changed.isEmpty();
+    }
+
+    private void expand(State state) {
+        state.isExpanded = true;
+        for (int s = 0; s < slots.size(); s++) {
+            if (slots.get(s) >= 0) {
+                apply(state, slots.get(s), s);
+            }
+        }
+        for (int o = 0; o < optional.size(); o++) {
+            apply(state, optional.get(o), -1);
+        }
     }
 
     /// Returns the slot of an operation, or a free one for -1.
@@ -159,16 +182,24 @@ public final class PossibleStates implements Resumable {
         if (number == Transitions.NONE) {
             return;
         }
-        State to = lookUp(number);
+        Edge edge = new Edge(lookUp(number), operation, slot);
+        if (number != from.number) {
+            from.edges.add(edge);
+        }
+        follow(from, edge);
+    }
+
+    private void follow(State from, Edge edge) {
+        State to = edge.to;
         int known = to.isLive ? to.after.cardinality() : -1;
         if (!to.isLive) {
             to.isLive = true;
-            to.enteredBy = operation;
+            to.enteredBy = edge.operation;
             live.add(to);
         }
         to.after.or(from.after);
-        if (slot >= 0) {
-            to.after.set(slot);
+        if (edge.slot >= 0) {
+            to.after.set(edge.slot);
         }
         if (to.after.cardinality() > known && !to.isQueued) {
             to.isQueued = true;
@@ -199,8 +230,11 @@ public final class PossibleStates implements Resumable {
         for (State state : live) {
             if (state.after.get(slot)) {
                 state.after.clear(slot);
+                state.edges.removeIf(edge -> edge.slot == slot);
             } else {
                 state.after.clear();
+                state.edges.clear();
+                state.isExpanded = false;
                 state.isLive = false;
                 state.droppedBy = operation;
             }

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
 /// grow, so the check takes only a few times as long as the best search would alone. They are measured in work, not in time, so the
 /// result is the same on every machine.
 ///
-/// The search that has come furthest gets longer turns. Of equals that is the first one, which is the best at proving that there is no
-/// order. While that search is on course to finish, the turns of the others are shorter still. While it is stuck, a search that can
+/// The search that would finish first, at its mean pace, gets longer turns. But that is the first one while no other has come further,
+/// because it is the best at proving that there is no order.
+/// While that search is on course to finish, the turns of the others are shorter still. While it is stuck, a search that can
 /// only prove violations gets long turns too.
 final class Turns {
     /// About a fifth of a millisecond.
@@ -165,10 +166,18 @@ final class Turns {
         }
     }
 
+    /// Estimates the work that a search still needs, if it keeps its mean pace.
+    private double estimateRest(Player player) {
+        double passed = Math.max(0, player.furthestRank - part.invokeRank(0));
+        double rest = Math.max(1, part.invokeRank(part.size() - 1) - player.furthestRank);
+        return player.allowedWork * rest / passed;
+    }
+
     private Player chooseFavourite() {
         Player leader = first;
         for (Player player : players) {
-            if (player.furthestRank > leader.furthestRank) {
+            if (player.furthestRank > first.furthestRank
+                    && (leader.equals(first) || estimateRest(player) < estimateRest(leader))) {
                 leader = player;
             }
         }

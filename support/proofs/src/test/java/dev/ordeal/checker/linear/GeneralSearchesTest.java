@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /// Compares each general search with trying all orders. The models are random automata without hints, in which an operation often changes
@@ -31,6 +32,11 @@ class GeneralSearchesTest {
             while (decision == null) {
                 decision = search.resume(search.work() + 30);
             }
+            verify(decision);
+            return decision;
+        }
+
+        void verify(@Nullable Decision decision) {
             if (decision instanceof Decision.Linearizable(int[] order)) {
                 assertThat(Verifier.refute(part, model, order, Bounds.defaults().start()))
                         .as("seed " + seed)
@@ -38,7 +44,6 @@ class GeneralSearchesTest {
             } else if (decision instanceof Decision.NotLinearizable) {
                 assertThat(isValid).as("seed " + seed).isFalse();
             }
-            return decision;
         }
 
         void decideWithCore(Turns.Starter starter) {
@@ -72,6 +77,19 @@ class GeneralSearchesTest {
         forEachCase(each ->
                 missed[0] +=
                         each.decide(Beam::new) instanceof Decision.Unfit && each.isValid ? 1 : 0);
+        assertThat(missed[0]).isLessThan(HISTORIES / 50);
+    }
+
+    /// On a history without an order it would go on for long, so its work is limited.
+    @Test
+    void theLocalSearchFindsMostOrdersAndNoWrongOne() {
+        int[] missed = {0};
+        forEachCase(each -> {
+            Resumable search = new LocalSearch(each.part, each.model, Bounds.defaults().start());
+            Decision decision = search.resume(each.isValid ? 200_000 : 5_000);
+            each.verify(decision);
+            missed[0] += each.isValid && !(decision instanceof Decision.Linearizable) ? 1 : 0;
+        });
         assertThat(missed[0]).isLessThan(HISTORIES / 50);
     }
 
