@@ -22,9 +22,11 @@ import dev.ordeal.checker.linear.Decision;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.linear.Linearizability;
 import dev.ordeal.checker.linear.Linearizability.PartResult;
+import dev.ordeal.checker.linear.LongestOrders;
 import dev.ordeal.checker.linear.ModelAnomalies;
 import dev.ordeal.checker.linear.Part;
 import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.checker.linear.ShortEvidence;
 import dev.ordeal.checker.linear.Verifier;
 import dev.ordeal.checker.model.AppendList;
 import dev.ordeal.checker.model.Bank;
@@ -87,7 +89,8 @@ public record LinearizableCheck(
         Duration time = Duration.ofMillis((System.nanoTime() - start) / 1_000_000);
         Budget explaining = bounds.startExplaining();
         Diagnoser diagnoser = new Diagnoser(history);
-        Iterator<Optional<String>> anomalies = nameAnomalies(parts, bounds).iterator();
+        LongestOrders orders = new LongestOrders(model);
+        Iterator<Optional<String>> anomalies = nameAnomalies(parts, orders, bounds).iterator();
         List<Witness> witnesses = new ArrayList<>();
         List<Evidence> named = new ArrayList<>();
         List<Evidence> unnamed = new ArrayList<>();
@@ -97,7 +100,7 @@ public record LinearizableCheck(
         int operations = 0;
         for (PartResult part : parts) {
             operations += part.operations();
-            engines.merge(part.engine(), 1, Integer::sum);
+            PartResult shown = part;
             KeyResult.State state;
             KeyResult.@Nullable Furthest furthest = null;
             switch (part.decision()) {
@@ -112,15 +115,22 @@ public record LinearizableCheck(
                     Diagnosis diagnosis =
                             diagnoser.diagnose(
                                     model instanceof StepModel ? new int[0] : core, sentence);
-                    String whole = diagnosis.sentence(part.key());
                     String kind =
                             anomalies.hasNext()
                                     ? anomalies.next().orElse(diagnosis.kind())
                                     : diagnosis.kind();
-                    (diagnosis.happened().equals(sentence) ? unnamed : named)
-                            .add(new Evidence(kind, whole, list(core)));
-                    Decision.Progress way = Linearizability.furthest(model, part, explaining);
-                    boolean ends = endsAt(part.part(), core, way.order());
+                    Decision.Progress way = orders.find(part, explaining);
+                    boolean isDiagnosed = !diagnosis.happened().equals(sentence);
+                    shown =
+                            ShortEvidence.replace(part, isDiagnosed, model, way, explaining.part())
+                                    .orElse(part);
+                    Decision.NotLinearizable evidence = (Decision.NotLinearizable) shown.decision();
+                    String happened =
+                            shown.equals(part) ? diagnosis.happened() : evidence.sentence();
+                    String whole = new Diagnosis(diagnosis.kind(), happened).sentence(part.key());
+                    (isDiagnosed ? named : unnamed)
+                            .add(new Evidence(kind, whole, list(evidence.core())));
+                    boolean ends = endsAt(part.part(), evidence.core(), way.order());
                     furthest = furthest(history, model, way, ends, explaining.part());
                 }
                 case Decision.Open(String why, Decision.Progress way) -> {
@@ -131,8 +141,9 @@ public record LinearizableCheck(
                 case Decision.Unfit unfit ->
                         throw new IllegalStateException("no engine decided: " + unfit.why());
             }
+            engines.merge(shown.engine(), 1, Integer::sum);
             if (keys.size() < MAX_KEYS_LISTED || state == KeyResult.State.VIOLATED) {
-                keys.add(result(part, state, furthest));
+                keys.add(result(shown, state, furthest));
             }
         }
         // A violation with a common name is easier to understand than the words of an engine.
@@ -161,7 +172,8 @@ public record LinearizableCheck(
 
     /// Names the first violated parts if the model is a user's step function, and none otherwise. The names become part of bug ids, so
     /// their budget is in steps, which do not depend on how busy the machine is.
-    private List<Optional<String>> nameAnomalies(List<PartResult> parts, Bounds bounds) {
+    private List<Optional<String>> nameAnomalies(
+            List<PartResult> parts, LongestOrders orders, Bounds bounds) {
         if (!(model instanceof StepModel) || bounds.explainTime().isZero()) {
             return List.of();
         }
@@ -170,7 +182,7 @@ public record LinearizableCheck(
                         .filter(part -> part.decision() instanceof Decision.NotLinearizable)
                         .limit(MAX_KEYS_NAMED)
                         .toList();
-        return ModelAnomalies.name(violated, model, bounds.withSteps(NAMING_STEPS).start());
+        return ModelAnomalies.name(violated, model, orders, bounds.withSteps(NAMING_STEPS).start());
     }
 
     private static KeyResult result(

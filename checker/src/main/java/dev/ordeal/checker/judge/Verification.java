@@ -20,6 +20,7 @@ import dev.ordeal.checker.linear.BankProof;
 import dev.ordeal.checker.linear.CoreVerifier;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.linear.PossibleStates;
+import dev.ordeal.checker.linear.ShortEvidence;
 import dev.ordeal.checker.linear.Verifier;
 import dev.ordeal.checker.model.Bank;
 import dev.ordeal.checker.model.Model;
@@ -130,16 +131,22 @@ public record Verification(String check, String verdict, String how, Optional<St
         }
         Optional<String> objection = Optional.empty();
         boolean hasStates = finding.details().engines().containsKey(PossibleStates.NAME);
+        boolean hasPrefixes = finding.details().engines().containsKey(ShortEvidence.NAME);
         int operations = 0;
         for (Evidence evidence : violated.evidence()) {
             int[] core = evidence.operations().stream().mapToInt(Integer::intValue).toArray();
             operations += core.length;
             if (objection.isEmpty()
                     && !(hasStates && PossibleStates.confirms(history, model, core, bounds.start()))
+                    && !(hasPrefixes
+                            && ShortEvidence.confirms(history, model, core, bounds.start()))
                     && !(model instanceof Bank bank
                             && BankProof.holds(history, bank, core, bounds.start()))) {
                 objection = CoreVerifier.refute(history, model, core);
             }
+        }
+        if (hasPrefixes) {
+            return of(finding, "decided the history up to the evidence again", objection);
         }
         String cores = Plural.plain(violated.evidence().size(), "core");
         String how =

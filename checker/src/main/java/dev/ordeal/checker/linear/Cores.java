@@ -31,6 +31,12 @@ final class Cores {
 
     private static final int UNDECIDED_COST = 25;
 
+    /// The steps of all attempts that remove nothing from a core that is still too long to read; [ShortEvidence] replaces such a core.
+    /// An attempt that finds an order counts with its length.
+    private static final long MAX_FUTILE_STEPS = 1_000_000;
+
+    private static final long FUTILE_STEPS_PER_OPERATION = 3;
+
     private Cores() {}
 
     /// Finds a subset of a core in which every operation is necessary. If the budget is used up, or the part is too large, it
@@ -90,6 +96,8 @@ final class Cores {
         /// What further attempts that remove nothing may cost.
         private int patience;
 
+        private long futileSteps;
+
         /// The remaining core, and its operations that are known to be necessary. An operation that is necessary in a larger core
         /// is necessary in a smaller one too.
         private final BitSet required = new BitSet();
@@ -122,7 +130,8 @@ final class Cores {
 
         /// @throws Exhausted if there is no time for more
         private Decision decide(Part weakened, long steps) {
-            if (patience <= 0) {
+            boolean isLong = required.cardinality() > ShortEvidence.MAX_SUMMED_UP;
+            if (patience <= 0 || (isLong && futileSteps > MAX_FUTILE_STEPS)) {
                 throw new Exhausted("too many attempts have removed nothing");
             }
             for (Engine engine : Engines.SINGLE) {
@@ -134,11 +143,15 @@ final class Cores {
                 Decision decision = Linearizability.decide(weakened, model, engine, own);
                 if (decision instanceof Decision.Linearizable
                         || decision instanceof Decision.NotLinearizable) {
-                    patience -= decision instanceof Decision.Linearizable ? 1 : 0;
+                    if (decision instanceof Decision.Linearizable) {
+                        patience--;
+                        futileSteps += FUTILE_STEPS_PER_OPERATION * weakened.size();
+                    }
                     return decision;
                 }
             }
             patience -= UNDECIDED_COST;
+            futileSteps += steps;
             return new Decision.Unfit("no engine decided");
         }
     }

@@ -35,7 +35,12 @@ final class Furthest {
     static Decision.Progress of(
             Part part, Model<?> model, int[] core, Function<Part, Decision> decide, Budget budget) {
         Furthest furthest = new Furthest(part);
-        int latest = Arrays.stream(core).map(part::returnRank).max().orElse(History.NEVER);
+        int latest =
+                Arrays.stream(core)
+                        .filter(part::required)
+                        .map(part::returnRank)
+                        .max()
+                        .orElse(History.NEVER);
         // The returns before the first limit have an order; those up to the second one have none.
         int here = 0;
         int[] order = new int[0];
@@ -67,14 +72,7 @@ final class Furthest {
 
     /// The part just before a return: operations that had returned are required, open ones are uncertain.
     private Part before(int returns) {
-        int now = part.returnRank(byReturn[returns]);
-        int[] kept =
-                IntStream.range(0, part.size()).filter(i -> part.invokeRank(i) < now).toArray();
-        BitSet required = new BitSet(part.size());
-        for (int k = 0; k < returns; k++) {
-            required.set(byReturn[k]);
-        }
-        return part.weakened(kept, required);
+        return part.until(part.returnRank(byReturn[returns]) - 1);
     }
 
     /// An order, with the reason why none of the operations that are open at a return can come next.

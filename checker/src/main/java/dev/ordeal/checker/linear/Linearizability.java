@@ -56,9 +56,10 @@ public final class Linearizability {
     }
 
     /// Whether the evidence of this engine holds whatever all other operations did. A [BankWindow] does not, nor that of
-    /// [PossibleStates].
+    /// [PossibleStates] or [ShortEvidence].
     public static boolean provesByCores(String engine) {
-        return !engine.equals(Engines.BANK.name()) && !engine.equals(PossibleStates.NAME);
+        return !List.of(Engines.BANK.name(), PossibleStates.NAME, ShortEvidence.NAME)
+                .contains(engine);
     }
 
     /// Decides a history with the best engines for it. Parts are in the order of their first operations.

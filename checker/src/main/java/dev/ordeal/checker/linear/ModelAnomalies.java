@@ -81,9 +81,11 @@ public final class ModelAnomalies<S> {
     ///
     /// @param violated the parts of one history that are not linearizable by this model
     public static List<Optional<String>> name(
-            List<PartResult> violated, Model<?> model, Budget budget) {
+            List<PartResult> violated, Model<?> model, LongestOrders orders, Budget budget) {
         List<Optional<Anomaly>> anomalies =
-                violated.stream().map(part -> examine(part, model, budget)).toList();
+                violated.stream()
+                        .map(part -> examine(part, model, orders.find(part, budget), budget))
+                        .toList();
         List<Anomaly> found = anomalies.stream().flatMap(Optional::stream).toList();
         // Where one key has lost a write, the stale reads of other keys most likely show the same
         // loss.
@@ -100,8 +102,7 @@ public final class ModelAnomalies<S> {
     }
 
     private static <S> Optional<Anomaly> examine(
-            PartResult violated, Model<S> model, Budget budget) {
-        Decision.Progress progress = Linearizability.furthest(model, violated, budget);
+            PartResult violated, Model<S> model, Decision.Progress progress, Budget budget) {
         if (progress.stuck().isEmpty()) {
             return Optional.empty();
         }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
@@ -165,6 +166,24 @@ public final class Part {
                 .sorted()
                 .mapToInt(keyAndPlace -> (int) keyAndPlace)
                 .toArray();
+    }
+
+    /// The place of the operation among these that returns last; of any one if none is required.
+    ///
+    /// @param some indexes in the history, at least one
+    int findLastToReturn(int[] some) {
+        return Arrays.stream(some)
+                .mapToObj(this::place)
+                .max(Comparator.comparingInt(i -> required(i) ? returnRank(i) : -1))
+                .orElseThrow();
+    }
+
+    /// This part as it was after the event with a rank: the operations that were still open are optional.
+    Part until(int rank) {
+        int[] invoked = IntStream.range(0, size()).filter(i -> invokeRank(i) <= rank).toArray();
+        BitSet returned = new BitSet(size());
+        Arrays.stream(invoked).filter(i -> returnRank(i) <= rank).forEach(returned::set);
+        return weakened(invoked, returned);
     }
 
     /// A part with some operations of this one, in which no others than some are required.

@@ -3,19 +3,16 @@ package dev.ordeal.checker.linear;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.linear.Linearizability.PartResult;
+import dev.ordeal.checker.model.Counter;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Optional;
 
 /// Explains a violation that the general searches have found. Their proof is the whole history up to some return, and it need not have a
 /// small core: if a value is written again and again, a core that rules out a read of it contains every such write. Minimizing would then
-/// take much longer than deciding, and help nobody. The evidence of [PossibleStates] is short in that case too.
+/// take much longer than deciding, and help nobody. The evidence of [PossibleStates] and [SumBounds] is short in that case too. If they prove nothing, the core stays
+/// long, and [ShortEvidence] replaces it.
 final class SearchEvidence {
-    /// The greatest number of operations that a person still reads.
-    private static final int MAX_READABLE = 64;
-
     private static final long STATES_WORK_PER_OPERATION = 5_000;
 
     private SearchEvidence() {}
@@ -24,32 +21,37 @@ final class SearchEvidence {
     ///
     /// @param proof places in the part, ascending
     static PartResult explain(PartResult result, int[] proof, Model<?> model, Budget budget) {
-        // Of the general searches, only PossibleStates has words for what it finds.
+        // Of the general searches, only the proofs without orders have words for what they find.
         if (result.decision() instanceof Decision.NotLinearizable found
                 && !found.sentence().isEmpty()) {
             return result.with(found, PossibleStates.NAME);
         }
         Part part = result.part();
-        if (proof.length <= MAX_READABLE) {
+        // The hints of a built-in model make cores cheap, and its diagnoses need them.
+        boolean hasHints = Models.isBuiltIn(model) && !(model instanceof Counter);
+        int readable = hasHints ? ShortEvidence.MAX_SUMMED_UP : ShortEvidence.MAX_LISTED;
+        if (proof.length <= readable) {
             return describe(result, Cores.smallest(part, model, budget, proof));
         }
-        // The hints of a built-in model make cores cheap, and its diagnoses need them.
-        boolean isBuiltIn = Models.isBuiltIn(model);
-        int[] core = isBuiltIn ? Cores.shrinkBriefly(part, model, budget, proof) : proof;
-        if (core.length > MAX_READABLE) {
-            Optional<Decision> states = followStates(part, model, budget.part());
+        boolean triesCoreFirst = hasHints || proof.length <= ShortEvidence.MAX_SUMMED_UP;
+        int[] core = triesCoreFirst ? Cores.shrinkBriefly(part, model, budget, proof) : proof;
+        if (core.length <= readable) {
+            return describe(result, Cores.smallest(part, model, budget, core));
+        }
+        for (Turns.Starter starter : PossibleStates.PROOFS) {
+            Optional<Decision> states = prove(starter, part, model, budget.part());
             if (states.isPresent()) {
                 return result.with(states.get(), PossibleStates.NAME);
             }
         }
         // Repeated appends that leave a long core fail by their numbers, so it needs nearly all of
         // them.
-        if (core.length > MAX_READABLE && fitsAppendSearch(part, model, budget.part())) {
+        if (fitsAppendSearch(part, model, budget.part())) {
             return describe(result, core);
         }
         return describe(
                 result,
-                isBuiltIn
+                hasHints
                         ? Cores.smallest(part, model, budget, core)
                         : Cores.shrinkBriefly(part, model, budget, core));
     }
@@ -64,10 +66,11 @@ final class SearchEvidence {
         }
     }
 
-    private static Optional<Decision> followStates(Part part, Model<?> model, Budget budget) {
+    private static Optional<Decision> prove(
+            Turns.Starter starter, Part part, Model<?> model, Budget budget) {
         try {
             long work = STATES_WORK_PER_OPERATION * part.size();
-            return Optional.ofNullable(new PossibleStates(part, model, budget).resume(work))
+            return Optional.ofNullable(starter.start(part, model, budget).resume(work))
                     .filter(Decision.NotLinearizable.class::isInstance);
         } catch (Exhausted e) {
             return Optional.empty();
@@ -80,16 +83,6 @@ final class SearchEvidence {
         Part part = result.part();
         int[] core = part.operations(places);
         String sentence = Descriptions.core(part.history(), core, "linearizable");
-        if (core.length > MAX_READABLE) {
-            int last =
-                    Arrays.stream(places)
-                            .boxed()
-                            .max(Comparator.comparingInt(part::returnRank))
-                            .orElseThrow();
-            sentence =
-                    "these %s operations are not linearizable; the last to return is %s"
-                            .formatted(core.length, part.words(last));
-        }
         return result.with(new Decision.NotLinearizable(sentence, core), result.engine());
     }
 }

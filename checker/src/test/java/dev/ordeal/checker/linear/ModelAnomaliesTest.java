@@ -128,7 +128,8 @@ final class ModelAnomaliesTest {
                 Linearizability.check(history, LEASES, Bounds.defaults()).stream()
                         .filter(part -> part.decision() instanceof Decision.NotLinearizable)
                         .toList();
-        return ModelAnomalies.name(violated, LEASES, naming.start()).stream()
+        return ModelAnomalies.name(violated, LEASES, new LongestOrders(LEASES), naming.start())
+                .stream()
                 .findFirst()
                 .map(name -> name.orElse("unnamed"));
     }
