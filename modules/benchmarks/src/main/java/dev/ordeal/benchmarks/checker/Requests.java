@@ -122,10 +122,7 @@ record Requests(
                                     : "acquire",
                             owner());
             case "lease-lock", "reentrant-lock" -> leaseLock((LeaseLock.Held) state);
-            case "counter" ->
-                    either(
-                            readAll("read"),
-                            change("add", shape.values() == 0 ? 1 + random.nextLong(20) : 1L));
+            case "counter" -> either(readAll("read"), change("add", amount()));
             case "set" -> set();
             case "set-full" -> oneIn(20) ? readSet() : change("add", number);
             case "queue", "bounded-queue" -> container("enqueue", "dequeue");
@@ -261,10 +258,12 @@ record Requests(
 
     private Request container(String adds, String takes) {
         // Unique values come in no particular order, which matters to a priority queue.
-        long element = shape.values() == 0 ? number * 7_919 % 1_000_003 : value();
-        return either(
-                change(adds, element),
-                change(takes, null, s -> ((List<?>) s).stream().findFirst().orElse(null)));
+        long element = shape.values() == 0 ? value() * 7_919 % 1_000_003 : value();
+        Answer first = s -> ((List<?>) s).stream().findFirst().orElse(null);
+        if (shape.twist() == Twist.PEEKS && oneIn(20)) {
+            return read("peek", null, first);
+        }
+        return either(change(adds, element), change(takes, null, first));
     }
 
     private static @Nullable Object anyWaiting(Object state) {
@@ -284,7 +283,18 @@ record Requests(
                                 .toList());
     }
 
+    private long amount() {
+        if (shape.twist() == Twist.NEGATIVE_AMOUNTS) {
+            return random.nextLong(-20, 21);
+        }
+        long most = shape.twist() == Twist.LARGE_AMOUNTS ? 1_000 : 20;
+        return shape.values() == 0 ? 1 + random.nextLong(most) : 1;
+    }
+
     private Long value() {
+        if (shape.twist() == Twist.RARE_REPEATS && oneIn(50)) {
+            return 1 + random.nextLong(number);
+        }
         return shape.values() == 0 ? number : random.nextLong(shape.values());
     }
 

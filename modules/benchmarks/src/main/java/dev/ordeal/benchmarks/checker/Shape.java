@@ -1,6 +1,8 @@
 package dev.ordeal.benchmarks.checker;
 
 import dev.ordeal.checker.history.History;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.SplittableRandom;
 
 /// The parameters of a generated history. The same shape gives the same history.
@@ -15,9 +17,49 @@ public record Shape(
         int values,
         int lag,
         boolean hasStaleAnswer,
+        Twist twist,
         long seed) {
     /// Who sends the calls, and where. The clients never rest.
     record Load(int clients, int keys, int unknownPercent) {}
+
+    /// Makes a shape without a twist.
+    Shape(
+            Subject subject,
+            int operations,
+            Load load,
+            int values,
+            int lag,
+            boolean hasStaleAnswer,
+            long seed) {
+        this(subject, operations, load, values, lag, hasStaleAnswer, Twist.NONE, seed);
+    }
+
+    /// Draws a neighbour of the subject's exact case for each twist that applies to it: unique values and many clients on one key, with that
+    /// twist. A subject without an exact engine has none.
+    public static List<Shape> drawNeighbours(
+            Subject subject, int operations, SplittableRandom random) {
+        List<Shape> neighbours = new ArrayList<>();
+        for (Twist twist : Twist.values()) {
+            if (twist.appliesTo(subject)) {
+                Load load =
+                        new Load(
+                                pick(random, 20, 30, 40),
+                                1,
+                                twist == Twist.UNKNOWN_OUTCOMES ? 5 : 0);
+                neighbours.add(
+                        new Shape(
+                                subject,
+                                operations,
+                                load,
+                                0,
+                                0,
+                                random.nextBoolean(),
+                                twist,
+                                random.nextLong()));
+            }
+        }
+        return neighbours;
+    }
 
     /// Draws few or many clients, keys, values and unknown outcomes.
     public static Shape draw(
@@ -46,13 +88,14 @@ public record Shape(
 
     @Override
     public String toString() {
-        return "%s: %s clients, %s, %s values, %s %% unknown%s%s"
+        return "%s: %s clients, %s, %s values, %s %% unknown%s%s%s"
                 .formatted(
                         subject,
                         load.clients,
                         load.keys == 1 ? "1 key" : load.keys + " keys",
                         values == 0 ? "unique" : values,
                         load.unknownPercent,
+                        twist == Twist.NONE ? "" : ", " + twist.description(),
                         lag == 0 ? "" : ", lagging",
                         hasStaleAnswer ? ", a stale answer" : "");
     }

@@ -131,26 +131,33 @@ final class ShapeBench {
 
     private List<Row> measure(List<Subject> subjects, ShapeTimer timer, PrintWriter out)
             throws IOException, InterruptedException {
+        List<Shape> shapes = subjects.stream().flatMap(subject -> draw(subject).stream()).toList();
         List<Row> rows = new ArrayList<>();
         try (ProgressLine progress = new ProgressLine(out)) {
-            for (Subject subject : subjects) {
-                // A shape does not depend on which others are drawn.
-                SplittableRandom random =
-                        new SplittableRandom(31 * seed + subject.toString().hashCode());
-                for (boolean hasStaleAnswer : List.of(false, true)) {
-                    Shape shape = Shape.draw(subject, OPERATIONS, hasStaleAnswer, random);
-                    progress.printIfDue(
-                            "%s of %s: %s".formatted(rows.size() + 1, 2 * subjects.size(), shape));
-                    boolean hasCommand = !libraryOnly && !subject.isOwn();
-                    rows.add(
-                            new Row(
-                                    shape,
-                                    timer.timeLibrary(shape),
-                                    hasCommand ? timer.timeCommand(shape, Program.name()) : null));
-                }
+            for (Shape shape : shapes) {
+                progress.printIfDue(
+                        "%s of %s: %s".formatted(rows.size() + 1, shapes.size(), shape));
+                boolean hasCommand = !libraryOnly && !shape.subject().isOwn();
+                rows.add(
+                        new Row(
+                                shape,
+                                timer.timeLibrary(shape),
+                                hasCommand ? timer.timeCommand(shape, Program.name()) : null));
             }
         }
         return rows;
+    }
+
+    /// Draws a valid shape, one with a stale answer, and the neighbours of the subject's exact case.
+    private List<Shape> draw(Subject subject) {
+        // A shape does not depend on which other subjects are drawn.
+        SplittableRandom random = new SplittableRandom(31 * seed + subject.toString().hashCode());
+        List<Shape> shapes = new ArrayList<>();
+        for (boolean hasStaleAnswer : List.of(false, true)) {
+            shapes.add(Shape.draw(subject, OPERATIONS, hasStaleAnswer, random));
+        }
+        shapes.addAll(Shape.drawNeighbours(subject, OPERATIONS, random));
+        return shapes;
     }
 
     private static double measureCommand(ShapeTimer timer, Shape shape)

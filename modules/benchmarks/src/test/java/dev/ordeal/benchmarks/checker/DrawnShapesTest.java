@@ -86,6 +86,33 @@ class DrawnShapesTest {
                 .isEqualTo(verdict);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "counter, false, 20, 1, NONE, false, valid",
+        "counter, false, 10, 1, LARGE_AMOUNTS, false, valid",
+        "counter, false, 30, 0, NEGATIVE_AMOUNTS, false, valid",
+        "counter, true, 30, 0, NONE, true, violated",
+        "stack, false, 40, 5, UNKNOWN_OUTCOMES, false, valid",
+        "priority-queue, false, 40, 5, UNKNOWN_OUTCOMES, false, valid",
+        "register, true, 40, 1, NONE, false, valid",
+    })
+    void aFormerCliffBesideAnExactCaseTakesFewSteps(
+            String model,
+            boolean isOwn,
+            int clients,
+            int unknownPercent,
+            Twist twist,
+            boolean hasStaleAnswer,
+            String verdict) {
+        Subject subject = new Subject(model, Subject.LINEARIZABLE, isOwn);
+        Shape.Load load = new Shape.Load(clients, 1, unknownPercent);
+
+        assertThat(
+                        check(new Shape(subject, OPERATIONS, load, 0, 0, hasStaleAnswer, twist, 1))
+                                .label())
+                .isEqualTo(verdict);
+    }
+
     private static Verdict check(Shape shape) {
         return shape.subject().check(shape.generate(), BOUNDS).verdict();
     }
