@@ -14,6 +14,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.results.page.Browser;
 import dev.ordeal.results.page.BrowserTab;
 import dev.ordeal.results.report.html.HtmlReport;
+import dev.ordeal.results.report.words.Descriptions;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
