@@ -9,12 +9,18 @@ import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.NightOutcome;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signatures;
+import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.report.files.Markdown;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +32,10 @@ public final class NightSummary {
 
     private static final int MAX_BUGS = 50;
     private static final int MAX_STORIES = 5;
+
+    /// A link in the file of a summary, whose target is in the results directory.
+    private static final Pattern LINK =
+            Pattern.compile("\\[(?<text>\\S+)]\\(<\\.\\./\\.\\./(?<target>[^>]+)>\\)");
 
     private final Night night;
     private final Signatures memory;
@@ -48,6 +58,24 @@ public final class NightSummary {
                         memory,
                         path -> "[%s](<../../%s>)".formatted(Markdown.text(path), path))
                 .text();
+    }
+
+    /// Turns the links of a night's summary into text if their files have been deleted.
+    static void unlinkDeleted(Path results, Path summary) throws IOException {
+        if (!Files.isRegularFile(summary)) {
+            return;
+        }
+        String text = Files.readString(summary);
+        String unlinked =
+                LINK.matcher(text)
+                        .replaceAll(link ->
+                                Matcher.quoteReplacement(
+                                        Files.exists(results.resolve(link.group("target")))
+                                                ? link.group()
+                                                : link.group("text") + " (deleted)"));
+        if (!unlinked.equals(text)) {
+            Folders.replaceFile(summary, unlinked);
+        }
     }
 
     /// The summary for the page of a CI job, from which files can only be reached by downloading its artifact.

@@ -118,16 +118,23 @@ public record ResultsSite(Path results) {
         }
     }
 
-    /// Refreshes the site, and also removes the links of runs and searches to folders that were deleted by hand. That reads a file of each
-    /// run, so it is not done after every run.
+    /// Refreshes the site, and also removes the links to deleted folders from reports, searches and the summaries of nights. That reads a
+    /// file of each, so it is not done after every run.
     public void removeDeadLinks() throws IOException {
         for (Run run : refresh(Set.of())) {
             Breadcrumbs.unlinkDeleted(results.resolve(run.report()), results);
         }
-        Path searches = results.resolve("searches");
-        for (Path search : Files.isDirectory(searches) ? Folders.list(searches) : List.<Path>of()) {
+        for (Path search : listFolders("searches")) {
             Breadcrumbs.unlinkDeleted(SearchPage.file(search), results);
         }
+        for (Path night : listFolders("nights")) {
+            NightSummary.unlinkDeleted(results, night.resolve("summary.md"));
+        }
+    }
+
+    private List<Path> listFolders(String name) throws IOException {
+        Path parent = results.resolve(name);
+        return Files.isDirectory(parent) ? Folders.list(parent) : List.of();
     }
 
     private void write(List<Run> runs) throws IOException {
@@ -200,9 +207,8 @@ public record ResultsSite(Path results) {
 
     /// The names begin with the time of the start.
     private List<String> names() throws IOException {
-        Path runs = results.resolve("runs");
-        List<Path> folders = Files.isDirectory(runs) ? Folders.list(runs) : List.of();
-        Stream<String> names = folders.stream().map(folder -> folder.getFileName().toString());
+        Stream<String> names =
+                listFolders("runs").stream().map(folder -> folder.getFileName().toString());
         return names.sorted(Comparator.reverseOrder()).toList();
     }
 

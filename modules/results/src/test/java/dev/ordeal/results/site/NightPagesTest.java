@@ -80,8 +80,15 @@ final class NightPagesTest {
         Breadcrumbs.linkToSearch(report, "deleted");
         ResultsSite site = new ResultsSite(results);
 
+        String kept = "[page](<../../index.html>)";
+        Path summary =
+                Files.writeString(
+                        results.resolve("nights/2026-03-01/summary.md"),
+                        kept + " | [runs/a/report.html](<../../runs/a/report.html>)");
+
         site.removeDeadLinks();
         assertThat(report).content().contains("nights/2026-03-01").doesNotContain("searches/");
+        assertThat(summary).hasContent(kept + " | runs/a/report.html (deleted)");
 
         Folders.delete(Night.folder(results, "2026-03-01"));
         site.removeDeadLinks();
