@@ -1,6 +1,6 @@
 # Three nodes of the service. Client port of node X: 127.0.0.1:808X, admin port: 127.0.0.1:909X.
 # Plain text inside a network of their own (--insecure), and published on loopback only.
-#   mvn -q package -DskipTests && docker compose up --build
+#   ./mvnw -q package -DskipTests && docker compose up --build
 # Where no registry can be reached: .ci/base-image --local, and ORDEAL_BASE_IMAGE=ordeal-base:trixie in the environment.
 x-node: &node
   build:

@@ -32,8 +32,8 @@
 set -euf
 [ "${MVNW_VERBOSE-}" != debug ] || set -x
 
-# Ordeal's addition to the wrapper. On an older default JVM, Maven would start and warm up a new javac for each module.
-if [ -z "${JAVA_HOME-}" ] && newest_jdk=$("$(dirname "$0")/.ci/newest-jdk" 2>/dev/null); then export JAVA_HOME="$newest_jdk"; fi
+# Added for Ordeal: use the same JDK as the launcher, also if the default one is older.
+if newest_jdk=$("$(dirname "$0")/.ci/newest-jdk" 2>/dev/null); then export JAVA_HOME="$newest_jdk"; fi
 
 # OS specific support.
 native_path() { printf %s\\n "$1"; }
@@ -156,6 +156,12 @@ exec_maven() {
 if [ -d "$MAVEN_HOME" ]; then
   verbose "found existing MAVEN_HOME at $MAVEN_HOME"
   exec_maven "$@"
+fi
+
+# Added for Ordeal: an installed Maven 3.10 or later 3.x saves the download, which a network with its own mirror may forbid.
+if mvn -B --version 2>/dev/null | grep -qE '^Apache Maven 3\.[1-9][0-9]\.'; then
+  verbose "using the Maven on the PATH"
+  exec mvn "$@"
 fi
 
 case "${distributionUrl-}" in

@@ -100,7 +100,7 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- mvn -pl modules/benchmarks test-compile exec:exec -Dbench=NAME -->
+        <!-- ./mvnw -pl modules/benchmarks test-compile exec:exec -Dbench=NAME -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <configuration>

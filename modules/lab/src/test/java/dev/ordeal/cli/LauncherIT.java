@@ -47,6 +47,7 @@ final class LauncherIT {
                         .redirectErrorStream(true)
                         .redirectOutput(folder.resolve("said").toFile());
         builder.environment().merge("PATH", maven.getParent() + ":", (path, first) -> first + path);
+        builder.environment().put("MAVEN_USER_HOME", folder.toString());
         Process tool = builder.start();
         try {
             Path log = home.resolve(".ordeal/build.log");
@@ -230,6 +231,8 @@ final class LauncherIT {
         Files.copy(Path.of("../..", "ordeal"), home.resolve("ordeal"));
         copyFiles(Path.of("../..").resolve(BIN), home.resolve(BIN));
         Files.copy(Path.of("../..", "dist/find-jdk.sh"), home.resolve("dist/find-jdk.sh"));
+        Files.copy(Path.of("../..", "mvnw"), home.resolve("mvnw"));
+        copyFiles(Path.of("../..", ".mvn/wrapper"), home.resolve(".mvn/wrapper"));
         return home;
     }
 

@@ -19,7 +19,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/// `mvn -pl checker test-compile exec:exec -Dbench=EnginesBenchmark`
+/// `./mvnw -pl modules/benchmarks test-compile exec:exec -Dbench=EnginesBenchmark`
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

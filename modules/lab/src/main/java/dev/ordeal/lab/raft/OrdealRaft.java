@@ -146,7 +146,7 @@ public record OrdealRaft(
 
     @Override
     public void build(Path checkout, Consumer<String> notes) throws IOException {
-        new RevisionBuild(checkout).run(notes);
+        new RevisionBuild(checkout).run(home().resolve("mvnw"), notes);
     }
 
     /// Only today's version has a planted bug.

@@ -22,7 +22,8 @@ record RevisionBuild(Path checkout) {
         return checkout.resolve(IMAGE);
     }
 
-    void run(Consumer<String> notes) throws IOException {
+    /// @param mavenWrapper our own `mvnw`, because early revisions have none
+    void run(Path mavenWrapper, Consumer<String> notes) throws IOException {
         try (FileChannel lock =
                 FileChannel.open(
                         checkout.resolve("build.lock"),
@@ -35,7 +36,7 @@ record RevisionBuild(Path checkout) {
             notes.accept("building its node, once");
             ProcessBuilder maven =
                     new ProcessBuilder(
-                                    Commands.installed("mvn").isPresent() ? "mvn" : "./mvnw",
+                                    mavenWrapper.toString(),
                                     "-B",
                                     "-q",
                                     "-Dmaven.test.skip=true",
