@@ -42,7 +42,7 @@ runs:
         INPUT_DIRECTORY: ${{ inputs.working-directory }}
         ACTION_REPOSITORY: ${{ github.action_repository }}
     - if: steps.install.outputs.mode == 'nightly'
-      uses: actions/cache/restore@a7833574556fa59680c1b7cb190c1735db73ebf0 # v5.0.0
+      uses: actions/cache/restore@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ${{ steps.install.outputs.published }}
         key: ordeal/${{ inputs.name }}/${{ github.run_id }}-${{ github.run_attempt }}
@@ -68,12 +68,12 @@ runs:
       run: '"$GITHUB_ACTION_PATH/dist/action" publish'
     # Also after a violation, so that the next night knows it.
     - if: always() && steps.publish.outcome == 'success' && steps.install.outputs.mode == 'nightly'
-      uses: actions/cache/save@a7833574556fa59680c1b7cb190c1735db73ebf0 # v5.0.0
+      uses: actions/cache/save@55cc8345863c7cc4c66a329aec7e433d2d1c52a9 # v6.1.0
       with:
         path: ${{ steps.install.outputs.published }}
         key: ordeal/${{ inputs.name }}/${{ github.run_id }}-${{ github.run_attempt }}
     - if: always() && steps.publish.outcome == 'success'
-      uses: actions/upload-artifact@b7c566a772e6b6bfb58ed0dc250532a479d7789f # v6.0.0
+      uses: actions/upload-artifact@cf430e030ddbb5b0abf93d22962f4752f3646cd9 # v7.0.2
       with:
         name: ${{ inputs.name }}
         if-no-files-found: ignore
