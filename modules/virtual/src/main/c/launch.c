@@ -276,12 +276,13 @@ static int hold_overlays(const char *directory) {
   return 0;
 }
 
-static void join_overlays(long holder) {
-  long process = must("find the overlays", pidfd_open, holder);
-  long joined = call(__NR_setns, process, CLONE_NEWUSER | CLONE_NEWNS);
-  if (joined == -EINVAL) joined = call(__NR_setns, process, CLONE_NEWNS); // It has needed no user namespace.
-  checked("join the namespace of the overlays", "", "setns", joined);
-  must("find the overlays", close, process);
+// Joins these namespaces of a process. An ordinary user may do that only together with the user namespace that owns them.
+static void join_namespaces(const char *purpose, long pid, long namespaces) {
+  long process = must(purpose, pidfd_open, pid);
+  long joined = call(__NR_setns, process, namespaces);
+  if (joined == -EPERM) joined = call(__NR_setns, process, namespaces | CLONE_NEWUSER);
+  checked(purpose, "", "setns", joined);
+  must(purpose, close, process);
 }
 
 static int mount_overlay(const char *directory) {
@@ -594,7 +595,7 @@ static int start(int count, char **arguments) {
   char **program = arguments + at + 1;
   begin_afresh(output);
   if (overlays) return hold_overlays(overlays);
-  if (holder) join_overlays(holder);
+  if (holder) join_namespaces("join the namespace of the overlays", holder, CLONE_NEWNS);
   if (overlay) return mount_overlay(overlay);
   if (at + 1 >= count) misuse("there is no program to start");
 
@@ -603,9 +604,7 @@ static int start(int count, char **arguments) {
 
   long own = CLONE_NEWPID | CLONE_NEWNS | CLONE_NEWIPC | CLONE_NEWUTS | CLONE_NEWNET;
   if (container) {
-    long process = must("find the container", pidfd_open, container);
-    must("join the container", setns, process, own & ~CLONE_NEWNS);
-    must("find the container", close, process);
+    join_namespaces("join the container", container, own & ~CLONE_NEWNS);
     own = CLONE_NEWNS;
   }
   long user = call(__NR_geteuid, 0), group = call(__NR_getegid, 0);
