@@ -1,7 +1,6 @@
 package dev.ordeal;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +53,7 @@ final class ReleasedPlansIT {
     })
     void aPlanMeansWhatItMeant(String release, String run, int exitCode, String verdict)
             throws Exception {
-        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+        Requirements.whyNot().ifPresent(Assumptions::abort);
         assertReplays(release, run, exitCode, verdict);
     }
 
@@ -61,7 +61,7 @@ final class ReleasedPlansIT {
     @ParameterizedTest
     @CsvSource({"270f23da, stale-read.json", "7f742185, stale-read.json", "7f742185, like.json"})
     void aRegressionFileStillFindsItsBug(String release, String file) throws Exception {
-        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+        Requirements.whyNot().ifPresent(Assumptions::abort);
         List<String> retest = List.of("retest", file, "--results=" + results);
 
         assertThat(NewJvm.ordeal(programsOf(release), retest))

@@ -1,12 +1,11 @@
 package dev.ordeal;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import dev.ordeal.virtual.kernel.Requirements;
 import dev.ordeal.virtual.kernel.host.FileTrees;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +30,7 @@ abstract class StoredProjectTests {
 
     @BeforeEach
     final void copyTheProject() throws IOException {
-        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+        Requirements.whyNot().ifPresent(Assumptions::abort);
         FileTrees.copy(
                 Path.of("src/test/resources/released", release, "programs"),
                 project(),

@@ -1,12 +1,11 @@
 package dev.ordeal.junit;
 
 import static dev.ordeal.junit.ShownOutput.assertShows;
+import static dev.ordeal.testing.Installed.assumePrograms;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.ordeal.virtual.kernel.Requirements;
-import java.io.File;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.net.URL;
@@ -23,6 +22,7 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,18 +56,11 @@ final class DocumentsIT {
     }
 
     private static void needsPython() {
-        needs("python3");
-    }
-
-    private static void needs(String program) {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                        .anyMatch(bin -> Files.isExecutable(Path.of(bin, program))),
-                program + " is not installed");
+        assumePrograms("python3");
     }
 
     private static void needsVirtualTime() {
-        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+        Requirements.whyNot().ifPresent(Assumptions::abort);
     }
 
     private void carryOut(String page) throws IOException, InterruptedException {
@@ -183,7 +176,7 @@ final class DocumentsIT {
     @Tag("nightly")
     @Timeout(600)
     void theStoreInGoForgetsWhenThePowerFails() throws Exception {
-        needs("go");
+        assumePrograms("go");
         needsVirtualTime();
         shell.carryOut(example("A store in Go"));
     }
@@ -210,8 +203,8 @@ final class DocumentsIT {
     @Test
     @Tag("nightly")
     void theShopSellsAndChargesTwice() throws Exception {
-        needs("node");
-        needs("redis-server");
+        assumePrograms("node");
+        assumePrograms("redis-server");
         needsVirtualTime();
         shell.carryOut(example("A shop"));
     }
@@ -219,8 +212,8 @@ final class DocumentsIT {
     @Test
     @Tag("nightly")
     void theWalletLosesAnUpdate() throws Exception {
-        needs("pg_lsclusters");
-        needs("pytest-3");
+        assumePrograms("pg_lsclusters");
+        assumePrograms("pytest-3");
         needsVirtualTime();
         shell.carryOut(example("A wallet"));
     }
@@ -228,7 +221,7 @@ final class DocumentsIT {
     @Test
     @Tag("nightly")
     void fossilLosesATicket() throws Exception {
-        needs("fossil");
+        assumePrograms("fossil");
         needsVirtualTime();
         shell.carryOut(example("Fossil"));
     }
@@ -236,7 +229,7 @@ final class DocumentsIT {
     @Test
     @Tag("nightly")
     void radicaleIsLinearizable() throws Exception {
-        needs("radicale");
+        assumePrograms("radicale");
         needsVirtualTime();
         shell.carryOut(example("Radicale"));
     }

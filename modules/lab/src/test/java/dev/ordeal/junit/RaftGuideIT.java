@@ -1,12 +1,12 @@
 package dev.ordeal.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.nemesis.virtual.LinuxCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,7 +19,7 @@ final class RaftGuideIT {
     @Tag("nightly")
     @Timeout(1200)
     void theStoreLosesAWriteUntilTheWrongLineIsDeleted(@TempDir Path folder) throws Exception {
-        assumeTrue(LinuxCluster.whyNot().isEmpty(), "no virtual time here");
+        LinuxCluster.whyNot().ifPresent(Assumptions::abort);
 
         PageShell.withOrdeal(folder).carryOut(Block.of("your-raft.md"));
     }

@@ -2,13 +2,13 @@ package dev.ordeal.junit;
 
 import static dev.ordeal.junit.ShownOutput.assertShows;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.nemesis.virtual.LinuxCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -31,7 +31,7 @@ final class ReferenceExamplesIT {
 
     @BeforeEach
     void ordealIsOnThePath() throws IOException {
-        assumeTrue(LinuxCluster.whyNot().isEmpty(), "no virtual time here");
+        LinuxCluster.whyNot().ifPresent(Assumptions::abort);
         shell = PageShell.withOrdeal(folder);
     }
 

@@ -40,7 +40,7 @@ public final class LinuxCluster {
     /// Why this machine cannot run such a cluster, and what to do; empty if it can.
     public static Optional<String> whyNot() {
         OptionalLibraries.VIRTUAL_TIME.require();
-        return Trial.WHY_NOT;
+        return Requirements.whyNot();
     }
 
     /// Makes sure that this machine can run such a cluster.
@@ -48,15 +48,11 @@ public final class LinuxCluster {
     /// @throws ClusterException with what helps, if it cannot
     public static void requireMachine() {
         OptionalLibraries.VIRTUAL_TIME.require();
-        Optional<String> obstacle = Requirements.mayTry() ? whyNot() : Requirements.whyNot();
+        Optional<String> obstacle =
+                Requirements.mayTry() ? whyNot() : Requirements.whyNotOnThisKernel();
         if (obstacle.isPresent()) {
             throw new ClusterException(obstacle.get());
         }
-    }
-
-    /// It starts a process, so it is made once, and only if somebody asks.
-    private static final class Trial {
-        static final Optional<String> WHY_NOT = Requirements.whyNotWhenTried();
     }
 
     /// The options with which the JVM of the simulation must start.

@@ -1,7 +1,6 @@
 package dev.ordeal.nemesis.netns;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
@@ -29,6 +28,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
@@ -55,7 +55,7 @@ final class NetnsHostIT {
 
     @BeforeAll
     void start(@TempDir Path shared) {
-        assumeTrue(NetnsCluster.whyNot().isEmpty(), () -> NetnsCluster.whyNot().orElseThrow());
+        NetnsCluster.whyNot().ifPresent(Assumptions::abort);
         folder = shared;
         host = new NetnsHost(new ClusterSpec(2, folder, new Shell()));
         host.prepare();

@@ -68,7 +68,7 @@ final class SimulatedJvmMain {
     public static void main(String[] arguments) throws InterruptedException, IOException {
         PrintStream answers = System.out;
         PrintStream log = System.err;
-        if (Requirements.whyNot().isEmpty()) {
+        if (Requirements.whyNotOnThisKernel().isEmpty()) {
             LinuxProgram.begins();
         }
         LinkedBlockingQueue<String> requests = new LinkedBlockingQueue<>();

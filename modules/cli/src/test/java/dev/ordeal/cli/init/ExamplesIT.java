@@ -1,17 +1,17 @@
 package dev.ordeal.cli.init;
 
+import static dev.ordeal.testing.Installed.assumePrograms;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.cli.Main;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,20 +36,13 @@ final class ExamplesIT {
                 .execute(arguments);
     }
 
-    private static void needs(String program) {
-        assumeTrue(
-                Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, program))),
-                program + " is not installed");
-    }
-
     /// @param program the command of the client; its first word is the interpreter
     @Execution(ExecutionMode.CONCURRENT)
     @ParameterizedTest
     @CsvSource({"python,python3", "java,java", "node,node", "go,go"})
     void clientsWorkInEveryLanguage(String language, String program) throws IOException {
-        needs(program);
-        needs("python3");
+        assumePrograms(program);
+        assumePrograms("python3");
         assertThat(ordeal("init", "--client", language, "--example", folder.toString())).isZero();
         Path yaml = folder.resolve("ordeal.yaml");
         mend(yaml);
@@ -64,7 +57,7 @@ final class ExamplesIT {
     @Execution(ExecutionMode.CONCURRENT)
     @Test
     void findsTheBugOfTheExampleAndPassesTheFixedOne() throws IOException {
-        needs("python3");
+        assumePrograms("python3");
         assertThat(ordeal("init", "--example", folder.toString())).isZero();
         Path yaml = folder.resolve("ordeal.yaml");
         String[] flags = {"--time", "10s", "--faults", "partition", "--seed", "1"};
@@ -80,8 +73,8 @@ final class ExamplesIT {
     @Test
     @Tag("landing")
     void theFixedExampleGetsItsOpportunitiesAndWaitsForAFailoverOnlyOnce() throws IOException {
-        needs("python3");
-        assumeTrue(LinuxCluster.whyNot().isEmpty(), "no virtual time here");
+        assumePrograms("python3");
+        LinuxCluster.whyNot().ifPresent(Assumptions::abort);
         assertThat(ordeal("init", "--example", folder.toString())).isZero();
         Path yaml = folder.resolve("ordeal.yaml");
         mend(yaml);
@@ -129,7 +122,7 @@ final class ExamplesIT {
             })
     void reportsAnErrorInOneLineAndLeavesNoProcess(
             String right, String wrong, int exitCode, String said) throws IOException {
-        needs("python3");
+        assumePrograms("python3");
         assertThat(ordeal("init", "--example", folder.toString())).isZero();
         Path yaml = folder.resolve("ordeal.yaml");
         Files.writeString(yaml, Files.readString(yaml).replace(right, wrong));
@@ -152,7 +145,7 @@ final class ExamplesIT {
     @Execution(ExecutionMode.CONCURRENT)
     @Test
     void aNodeThatDoesNotStartAgainIsAFinding() throws IOException {
-        needs("python3");
+        assumePrograms("python3");
         assertThat(ordeal("init", "--example", folder.toString())).isZero();
         Path server = folder.resolve("server.py");
         Files.writeString(
@@ -183,7 +176,7 @@ final class ExamplesIT {
                 "operation['f'] == 'setup'   | pass                      | has stopped answering, even after a restart",
             })
     void brokenClientIsNoViolation(String answers, String then, String said) throws IOException {
-        needs("python3");
+        assumePrograms("python3");
         assertThat(ordeal("init", "--example", folder.toString())).isZero();
         Files.writeString(
                 folder.resolve("client.py"),

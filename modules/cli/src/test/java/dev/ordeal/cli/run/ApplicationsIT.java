@@ -1,11 +1,11 @@
 package dev.ordeal.cli.run;
 
+import static dev.ordeal.testing.Installed.assumePrograms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.cli.Main;
-import dev.ordeal.nemesis.cluster.Command;
 import dev.ordeal.nemesis.netns.NetnsCluster;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
 import java.io.IOException;
@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,12 +32,8 @@ final class ApplicationsIT {
     @TempDir private Path directory;
 
     private void copy(String example, String... programs) throws IOException {
-        assumeTrue(LinuxCluster.whyNot().isEmpty(), "no virtual time here");
-        for (String program : programs) {
-            assumeTrue(
-                    Command.find(program, System.getenv("PATH")).isPresent(),
-                    program + " is not installed");
-        }
+        LinuxCluster.whyNot().ifPresent(Assumptions::abort);
+        assumePrograms(programs);
         try (Stream<Path> files = Files.list(EXAMPLES.resolve(example))) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Files.copy(file, directory.resolve(file.getFileName()));
@@ -174,7 +171,7 @@ final class ApplicationsIT {
 
     @Test
     void aTestCommandStaysAliveUntilItHangsOrExits() throws IOException {
-        assumeTrue(LinuxCluster.whyNot().isEmpty(), "no virtual time here");
+        LinuxCluster.whyNot().ifPresent(Assumptions::abort);
         Files.writeString(
                 description(),
                 """

@@ -1,7 +1,6 @@
 package dev.ordeal.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.cli.Main;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
@@ -12,11 +11,12 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import org.junit.jupiter.api.Assumptions;
 
 /// A directory with a program from this package's resources and its description.
 record DescribedService(Path directory) {
     void write(String program, String description) throws IOException {
-        assumeTrue(LinuxCluster.whyNot().isEmpty(), "no virtual time here");
+        LinuxCluster.whyNot().ifPresent(Assumptions::abort);
         try (InputStream source = Objects.requireNonNull(getClass().getResourceAsStream(program))) {
             Files.write(directory.resolve(program), source.readAllBytes());
         }

@@ -1,7 +1,6 @@
 package dev.ordeal.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.NewJvm;
 import dev.ordeal.cli.Main;
@@ -16,6 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -32,7 +32,7 @@ final class ExploreIT {
 
     @BeforeEach
     void onLinux() {
-        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+        Requirements.whyNot().ifPresent(Assumptions::abort);
     }
 
     private void ordeal(int exitCode, String command) {

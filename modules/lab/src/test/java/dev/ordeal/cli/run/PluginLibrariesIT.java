@@ -1,7 +1,6 @@
 package dev.ordeal.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.NewJvm;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -14,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -94,7 +94,7 @@ final class PluginLibrariesIT {
 
     @Test
     void itsVersionComesFirstInSimulation() throws Exception {
-        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+        Requirements.whyNot().ifPresent(Assumptions::abort);
         assertThat(runOn("virtual")).endsWith("exit code 0");
     }
 }

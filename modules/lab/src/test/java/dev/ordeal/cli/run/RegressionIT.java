@@ -1,7 +1,6 @@
 package dev.ordeal.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.cli.Main;
 import dev.ordeal.descriptions.fetch.Commands;
@@ -12,6 +11,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +25,7 @@ final class RegressionIT {
 
     @Test
     void aBugIsFoundShrunkKeptBisectedAndFixed() throws IOException {
-        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+        Requirements.whyNot().ifPresent(Assumptions::abort);
         createRepository();
 
         ordeal(

@@ -1,7 +1,6 @@
 package dev.ordeal.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.NewJvm;
 import dev.ordeal.search.guided.ExploredStore;
@@ -10,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -53,7 +53,7 @@ final class TallyIT {
 
     @BeforeEach
     void describeTheStore() throws IOException {
-        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+        Requirements.whyNot().ifPresent(Assumptions::abort);
         ExploredStore.in(directory, "settings: {SAVE: [rename]}", "checks: {mine: [sh, check.sh]}");
     }
 

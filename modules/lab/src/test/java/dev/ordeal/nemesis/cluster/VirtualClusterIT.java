@@ -1,7 +1,6 @@
 package dev.ordeal.nemesis.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
@@ -15,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,7 +32,7 @@ final class VirtualClusterIT {
 
     @Test
     void nodesEndAndStartAsOnOtherClusters(@TempDir Path directory) throws IOException {
-        assumeTrue(LinuxCluster.whyNot().isEmpty(), () -> LinuxCluster.whyNot().orElse(""));
+        LinuxCluster.whyNot().ifPresent(Assumptions::abort);
         List<String> jvm = ChildJvm.command(List.of(), ChildJvm.classPath(), getClass().getName());
 
         String printed = Command.run(new ProcessBuilder(jvm).directory(directory.toFile())).said();

@@ -18,8 +18,18 @@ public final class Requirements {
 
     private Requirements() {}
 
-    /// Why no program can run so here, and what to do; empty if it can.
+    /// Why no program can be simulated here, and what to do; empty if it can. The first call runs a small program, because only
+    /// that shows what a container or a security module forbids.
     public static Optional<String> whyNot() {
+        return Tried.WHY_NOT;
+    }
+
+    private static final class Tried {
+        static final Optional<String> WHY_NOT = whyNotOnThisKernel().or(Trial::failure);
+    }
+
+    /// The part of [#whyNot] that starts no process: the architecture, the version of Linux and the size of its pages.
+    public static Optional<String> whyNotOnThisKernel() {
         String system = System.getProperty("os.name") + " on " + System.getProperty("os.arch");
         if (!system.matches("Linux on (amd64|aarch64)")) {
             return Optional.of(
@@ -68,10 +78,5 @@ public final class Requirements {
         } catch (ReflectiveOperationException beforeJava22) {
             return false;
         }
-    }
-
-    /// The same as [#whyNot], but a program is really run: only that shows what a container or a security module forbids.
-    public static Optional<String> whyNotWhenTried() {
-        return whyNot().or(Trial::failure);
     }
 }

@@ -2,13 +2,13 @@ package dev.ordeal.virtual.kernel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -28,7 +28,7 @@ final class EndsIT {
 
     @BeforeAll
     static void build() throws InterruptedException {
-        assumeTrue(Requirements.whyNot().isEmpty());
+        Requirements.whyNot().ifPresent(Assumptions::abort);
         ProcessBuilder compiler =
                 new ProcessBuilder("cc", "-pthread", "-o", program(), "src/test/c/ends.c");
         try {

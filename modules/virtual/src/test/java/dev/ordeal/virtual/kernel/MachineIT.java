@@ -291,7 +291,7 @@ final class MachineIT {
     @Test
     void aTrialFindsNoObstacleWhereProgramsRun() throws IOException, InterruptedException {
         assertThat(run("echo runs", 1)).containsExactly("runs");
-        assertThat(Requirements.whyNotWhenTried()).isEmpty();
+        assertThat(Requirements.whyNot()).isEmpty();
     }
 
     /// Programs follow them.

@@ -1,7 +1,5 @@
 package dev.ordeal.virtual.kernel;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import dev.ordeal.virtual.kernel.process.ContainerOptions;
 import dev.ordeal.virtual.kernel.process.RootFs;
 import dev.ordeal.virtual.world.Equipment;
@@ -16,6 +14,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assumptions;
 
 /// Runs programs on simulated machines, and keeps what they print.
 final class SimulatedMachines {
@@ -31,7 +30,7 @@ final class SimulatedMachines {
     private final Path folder;
 
     SimulatedMachines(Path folder, long seed) {
-        assumeTrue(Requirements.whyNot().isEmpty(), () -> Requirements.whyNot().orElse(""));
+        Requirements.whyNot().ifPresent(Assumptions::abort);
         LinuxProgram.begins();
         this.folder = folder;
         world = new World(seed);

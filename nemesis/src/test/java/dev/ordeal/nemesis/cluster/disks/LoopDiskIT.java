@@ -2,7 +2,6 @@ package dev.ordeal.nemesis.cluster.disks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.Arrays;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +30,7 @@ final class LoopDiskIT {
 
     @BeforeEach
     void needsRoot() {
-        assumeTrue(LoopDisk.whyNot().isEmpty(), () -> LoopDisk.whyNot().orElseThrow());
+        LoopDisk.whyNot().ifPresent(Assumptions::abort);
         folder = cluster.resolve("n1");
     }
 
