@@ -42,6 +42,7 @@
     <module>modules/benchmarks</module>
     <module>support/proofs</module>
     <module>support/bom</module>
+    <module>support/summary</module>
   </modules>
 
   <properties>
@@ -751,7 +752,7 @@
     </profile>
     <profile>
       <!-- What Maven Central needs besides: signatures, and a place where a release waits until somebody publishes it. Key and token
-           are those of whoever releases: mvn -Pjavadoc,release deploy. -->
+           are those of whoever releases: ./mvnw -Pjavadoc,release deploy. -->
       <id>release</id>
       <build>
         <plugins>
@@ -780,6 +781,7 @@
               <excludeArtifacts>
                 <artifact>ordeal-proofs</artifact>
                 <artifact>ordeal-lint</artifact>
+                <artifact>ordeal-summary</artifact>
               </excludeArtifacts>
             </configuration>
           </plugin>
@@ -804,6 +806,13 @@
       <properties>
         <ordeal.groups>smoke,landing</ordeal.groups>
         <ordeal.excludedTests>${ordeal.slowTags}</ordeal.excludedTests>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Leave out the tests that need root or sudo. -->
+      <id>without-root</id>
+      <properties>
+        <ordeal.excludedGroups>root,docker,${ordeal.slowTags}</ordeal.excludedGroups>
       </properties>
     </profile>
     <profile>

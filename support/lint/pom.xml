@@ -174,6 +174,7 @@
                 <root>${maven.multiModuleProjectDirectory}/modules/benchmarks/src/main/java</root>
                 <root>${maven.multiModuleProjectDirectory}/modules/benchmarks/src/test/java</root>
                 <root>${maven.multiModuleProjectDirectory}/support/proofs/src/test/java</root>
+                <root>${maven.multiModuleProjectDirectory}/support/summary/src/main/java</root>
               </compileSourceRoots>
               <!-- Despite its name: only the files that changed since they passed. A clean build checks all. -->
               <useIncrementalCompilation>false</useIncrementalCompilation>

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Nodes on [ThreeHosts], without a load. After each test the hosts must be as they were.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("root")
 final class SshHostIT {
     private static final NodeId N1 = new NodeId("n1");
     private static final NodeId N2 = new NodeId("n2");
