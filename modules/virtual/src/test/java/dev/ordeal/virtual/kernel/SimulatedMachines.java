@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.kernel;
 
+import static dev.ordeal.testing.Installed.assumePrograms;
+
 import dev.ordeal.virtual.kernel.process.ContainerOptions;
 import dev.ordeal.virtual.kernel.process.RootFs;
 import dev.ordeal.virtual.world.Equipment;
@@ -41,7 +43,11 @@ final class SimulatedMachines {
         return folder.resolve(machine);
     }
 
+    /// Starts a program, or skips the test if the command calls Python and this machine has none.
     LinuxProgram start(String machine, List<String> command) throws IOException {
+        if (command.stream().anyMatch(word -> word.contains("python3"))) {
+            assumePrograms("/usr/bin/python3");
+        }
         Path beside = folder.resolve("machines").resolve(machine);
         for (Path each : List.of(own(machine), beside.resolve("tmp"), beside.resolve("shm"))) {
             Files.createDirectories(each);
