@@ -1,4 +1,5 @@
 // Serves a directory: a volume that Ordeal cannot see, one of its own with files of other users, or a node's directory on another host.
+#include <asm/statfs.h>
 #include <linux/stat.h>
 
 #include "helper.h"
@@ -56,6 +57,26 @@ static void give_back(long directory, const char *name, void *root_status) {
   each_entry(directory, name, give_back, root);
 }
 
+struct usage {
+  long bytes, inodes;
+};
+
+// Adds up what a tree takes on its disk. It follows no link.
+static void add_usage(long directory, const char *name, void *context) {
+  struct usage *usage = context;
+  struct statx status;
+  if (status_of(directory, name, &status) < 0) return;
+  usage->bytes += (long)status.stx_blocks * 512, usage->inodes++;
+  if (S_ISDIR(status.stx_mode)) each_entry(directory, name, add_usage, usage);
+}
+
+// A file system that does not count its blocks or inodes has as many as a long can hold.
+static void append_free_space(void) {
+  struct statfs disk;
+  if (checked("statfs", sys(statfs, ".", &disk)) < 0) return;
+  append(format("%d %d", disk.f_blocks ? disk.f_bavail * disk.f_bsize : INT64_MAX, disk.f_files ? disk.f_ffree : INT64_MAX));
+}
+
 struct removal {
   struct statx top;
   long files;
@@ -102,6 +123,8 @@ void delete_directory(const char *path) {
 //   empty DIRECTORY    deletes everything in it; the number of files
 //   open               lets every user write to the root
 //   give-back          gives all files to the owner of the root
+//   free               BYTES INODES: what is left on its disk
+//   usage              BYTES INODES: what all of its files take there
 //   monotonic          this machine's CLOCK_MONOTONIC
 const char *serve_files(const char *root, const char *verb, const char *arguments) {
   struct statx status;
@@ -122,6 +145,12 @@ const char *serve_files(const char *root, const char *verb, const char *argument
     checked("chmod", sys(fchmodat, AT_FDCWD, ".", 0777));
   } else if (equals(verb, "give-back")) {
     if (checked("statx", status_of(AT_FDCWD, ".", &status)) == 0) each_entry(AT_FDCWD, ".", give_back, &status);
+  } else if (equals(verb, "free")) {
+    append_free_space();
+  } else if (equals(verb, "usage")) {
+    struct usage usage = {0, 0};
+    add_usage(AT_FDCWD, ".", &usage);
+    append(format("%d %d", usage.bytes, usage.inodes));
   } else if (equals(verb, "monotonic")) {
     append(format("%d", nanos(CLOCK_MONOTONIC)));
   } else {

@@ -138,13 +138,27 @@ int run_with_timeout(char **arguments);
 long search_and_execute(char **command);
 int exit_code(int status);
 
+// --- rootfs.c and confine.c: what keeps a node from changing its SSH host ---
+
+// Makes a new root for the caller's mount namespace, from the files of an image or, if `image` is empty, from those of the host.
+// The run's directory appears at `run_target`.
+void enter_new_root(const char *name, const char *run_directory, const char *run_target, const char *image);
+void bind_or_fail(const char *source, const char *target, long flags);  // `flags` are those of the new mount, such as MS_RDONLY.
+
+// Makes the kernel's settings in /proc read-only, and limits the capabilities from the next execve on. It needs a mount namespace of its own.
+void confine_process(void);
+
 // --- host.c, machine.c, tunnel.c and pause.c: nodes on a host that Ordeal reaches by SSH ---
 
 extern long tunnel_socket, tunnel_device;
 int serve_host(char **arguments);
 int build_machine(char **arguments);
+int build_sandbox(const char *run_directory);
 long start_tunnel(const char *arguments);
 void add_tunnel_peer(const char *arguments);
+long try_packet_sizes(const char *arguments);
+void set_tunnel_mtu(const char *arguments);
+long measure_silence(const char *arguments);
 void flush_tunnel(long request, const char *arguments);
 long serve_tunnel(void);
 void pause_node(void);

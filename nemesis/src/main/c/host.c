@@ -31,8 +31,8 @@ struct header {
   uint32_t kind, channel, size;
 };
 
-// The flags of SPAWN.
-enum { AS_ROOT = 1, NEW_PID_NAMESPACE = 2, ERRORS_TO_OUTPUT = 4 };
+// The flags of SPAWN. A process with MAY_FINISH ignores CLOSE, and gets time to end when the connection does.
+enum { AS_ROOT = 1, NEW_PID_NAMESPACE = 2, ERRORS_TO_OUTPUT = 4, MAY_FINISH = 8 };
 
 // The C library defines these, not the kernel's headers.
 enum { SHUT_WR = 1, EXCLUSIVE_LOCK_AT_ONCE = 2 | 4 };
@@ -42,6 +42,8 @@ enum { SHUT_WR = 1, EXCLUSIVE_LOCK_AT_ONCE = 2 | 4 };
 #define MAX_PAYLOAD (1L << 20)
 #define CHUNK_BYTES (64L << 10)
 #define MAX_SILENCE (15 * SECOND)
+#define FINISH_TIME (60 * SECOND)
+#define TERMINATION_TIME (10 * SECOND)
 #define NOT_STARTED 126
 #define DIRECTORY_PREFIX "ordeal-host-"
 // A run's directory gets this file after the helper has locked the directory.
@@ -53,7 +55,7 @@ static struct channel {
   long input, output, errors;  // Our ends of the pipes, or two descriptors of the socket; -1 once they are closed.
   char *pending;               // Has the DATA for `input` from `begin` to `end`.
   long begin, end, consumed, credit;
-  int is_connecting, has_all_input;
+  int is_connecting, has_all_input, may_finish;
 } channels[2048];
 static long slot_count;
 
@@ -71,8 +73,28 @@ static void kill_if_child(long pid, long parent) {
   if (its_parent && number(its_parent) == parent) sys(kill, pid, SIGKILL);
 }
 
+// Returns whether the process has ended in time. Its output is discarded meanwhile, so that a full pipe cannot block it.
+static int await_exit(const struct channel *channel, long duration) {
+  static char discarded[CHUNK_BYTES];
+  for (long limit = nanos(CLOCK_MONOTONIC) + duration; nanos(CLOCK_MONOTONIC) < limit; sleep_nanos(5 * MILLI)) {
+    if (sys(wait4, channel->pid, 0, WNOHANG) != 0) return 1;
+    sys(read, channel->output, discarded, sizeof discarded), sys(read, channel->errors, discarded, sizeof discarded);
+  }
+  return 0;
+}
+
+// The user's install command may be running dpkg, which leaves packages half configured if any signal ends it.
+static void let_finish(const struct channel *channel) {
+  if (await_exit(channel, FINISH_TIME)) return;
+  sys(kill, -channel->pid, SIGTERM);
+  await_exit(channel, TERMINATION_TIME);
+}
+
 // Orphans become our children, so this reaches daemons too. The kernel removes the namespaces with their last processes.
 static void clean_up_and_exit(void) {
+  for (long i = 0; i < slot_count; i++) {
+    if (channels[i].id && channels[i].may_finish) let_finish(&channels[i]);
+  }
   for (long limit = nanos(CLOCK_MONOTONIC) + 10 * SECOND, pid = 0; pid >= 0 && nanos(CLOCK_MONOTONIC) < limit;) {
     each_number("/proc", kill_if_child, sys(getpid, 0));
     sleep_nanos(5 * MILLI);
@@ -247,10 +269,7 @@ static long parse_process(const char **text) {
 
 // The mount namespace comes last, because it has another /proc.
 static void join(long pid) {
-  long root = open_in_proc(pid, "root");
   enter_namespace(pid, "ns/net"), enter_namespace(pid, "ns/uts"), enter_namespace(pid, "ns/ipc"), enter_namespace(pid, "ns/mnt");
-  checked("entering the root directory", sys(fchdir, root));
-  if (!failure[0]) checked("chroot", sys(chroot, "."));
 }
 
 // Mounts of the new namespace must never reach the host's. A namespace that was joined already guarantees that.
@@ -269,7 +288,9 @@ static void become_login_user(void) {
 static void become_command(long flags, long joined, const char *directory, char **command) {
   sys(setsid, 0);
   if (joined) join(joined);
-  if (flags & NEW_PID_NAMESPACE && !failure[0]) mount_own_proc(joined != 0);
+  int is_confined = joined && !(flags & AS_ROOT);
+  if ((flags & NEW_PID_NAMESPACE || is_confined) && !failure[0]) mount_own_proc(joined != 0);
+  if (is_confined && !failure[0]) confine_process();
   if (!(flags & AS_ROOT)) become_login_user();
   sys(prctl, PR_SET_PDEATHSIG, SIGKILL);
   checked(format("entering %s", directory), sys(chdir, directory));
@@ -319,6 +340,7 @@ static void spawn(struct channel *channel, char *payload, long size) {
   }
   if (joins_pids) sys(setns, own_pid_namespace, 0);
   for (long i = 0; i < COUNT(streams); i++) close_descriptor(&streams[i]);
+  channel->may_finish = pid > 0 && flags & MAY_FINISH;
   if (pid > 0) send_text(OPENED, channel->id, format("%d", channel->pid = pid));
 }
 
@@ -393,7 +415,7 @@ static void handle_frame(struct header header, char *payload) {
   } else if (header.kind == SIGNAL && channel->pid) {
     sys(kill, channel->pid, number(payload));
   } else if (header.kind == CLOSE && channel->pid) {
-    sys(kill, -channel->pid, SIGKILL);
+    if (!channel->may_finish) sys(kill, -channel->pid, SIGKILL);
   } else if (header.kind == CLOSE) {
     end_channel(channel, 0);
   }

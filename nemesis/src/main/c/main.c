@@ -3,6 +3,7 @@
 //   ordeal-helper processes   serves a node whose processes have marks; only for its clock
 //   ordeal-helper container   serves the node whose PID and network namespaces it shares
 //   ordeal-helper machine …   builds the namespaces of a node on an SSH host, and serves its links; see machine.c
+//   ordeal-helper sandbox DIR builds the namespaces in which Ordeal handles the nodes' files on an SSH host, and holds them
 //   ordeal-helper host …      serves an SSH connection, with a protocol of its own; see host.c
 //   ordeal-helper files [DIR] serves a directory, by default /files; see files.c
 //   ordeal-helper trial       prints `ok` if this machine lets it shift clocks, and otherwise the reason
@@ -25,6 +26,7 @@
 //   ping ADDRESS SCOPE PORT                 responds only when the other helper has
 //   pause, resume, stopped                  stop and continue the node's processes, and count the stopped ones
 //   tunnel KEY, peer …, flush PEER          connect a machine to the others; see tunnel.c
+//   sizes PEER, mtu SIZE, silence PEER      find and set the size of its packets, and watch the path from a peer
 #include <linux/poll.h>
 #include <linux/signalfd.h>
 
@@ -73,6 +75,12 @@ static void handle(char *line) {
     result = format("%d", start_tunnel(arguments));
   } else if (equals(verb, "peer")) {
     add_tunnel_peer(arguments);
+  } else if (equals(verb, "sizes")) {
+    result = format("%d", try_packet_sizes(arguments));
+  } else if (equals(verb, "mtu")) {
+    set_tunnel_mtu(arguments);
+  } else if (equals(verb, "silence")) {
+    result = format("%d", measure_silence(arguments));
   } else if (equals(verb, "flush")) {
     flush_tunnel(request, arguments);
     return;
@@ -133,9 +141,11 @@ int main(int count, char **arguments) {
   const char *mode = count > 1 ? arguments[1] : "";
   int is_machine = equals(mode, "machine") && count == 6;
   if (is_machine && !build_machine(arguments + 2)) return print(2, failure), 1;
+  int is_sandbox = equals(mode, "sandbox") && count == 3;
+  if (is_sandbox && !build_sandbox(arguments[2])) return print(2, failure), 1;
   owns_all_processes = is_machine || equals(mode, "container");
   if (equals(mode, "files")) served_directory = count > 2 ? arguments[2] : "/files";
-  if (owns_all_processes || served_directory || equals(mode, "processes")) return serve();
+  if (owns_all_processes || served_directory || is_sandbox || equals(mode, "processes")) return serve();
   if (equals(mode, "host") && count > 5) return serve_host(arguments + 2);
   if (equals(mode, "trial")) return try_clock();
   if (equals(mode, "init") && count > 6) return run_node(arguments + 2);

@@ -53,7 +53,7 @@ public enum Excuse {
     /// A recorded incident that may crash nodes began before the violation showed. The run is undecided.
     INCIDENT("which may explain this"),
 
-    /// Ordeal was suspended while a lease could expire, or while it waited for progress. The run is undecided.
+    /// Ordeal was suspended, or the network between hosts failed, while a lease could expire, or while the run waited for progress. The run is undecided.
     SUSPENSION("which may explain this delay"),
 
     /// A logged entry is a part of what other nodes logged, and its process died there, or its disk had a fault.

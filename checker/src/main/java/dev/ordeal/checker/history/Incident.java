@@ -30,6 +30,12 @@ public record Incident(Kind kind, long fromNanos, long toNanos, String sentence)
         /// The SSH connection to a host has ended or fallen silent. That host then kills its nodes.
         HOST_LOST,
 
+        /// The network between two SSH hosts has stopped carrying the nodes' packets, although both hosts answer Ordeal.
+        LINK_LOST,
+
+        /// The same for a few seconds.
+        LINK_INTERRUPTED,
+
         /// Somebody else stopped, paused or removed a node, or the machine killed it for lack of memory.
         NODE_DISTURBED,
 
@@ -39,7 +45,7 @@ public record Incident(Kind kind, long fromNanos, long toNanos, String sentence)
         /// Nodes can no longer be watched, or faults no longer be injected, because a helper container or a user's command fails.
         CONTROL_LOST,
 
-        /// The disk with the record is full.
+        /// The disk with the record is full, or others have filled that of an SSH host.
         DISK_FULL,
 
         /// Ordeal's own process did not run, as after Ctrl-Z.
@@ -51,11 +57,12 @@ public record Incident(Kind kind, long fromNanos, long toNanos, String sentence)
                 case ENGINE_LOST,
                         ENGINE_FAILED,
                         HOST_LOST,
+                        LINK_LOST,
                         NODE_DISTURBED,
                         CONTROL_LOST,
                         DISK_FULL ->
                         true;
-                case ENGINE_RECONNECTED, HELPER_RESTARTED, SUSPENDED -> false;
+                case ENGINE_RECONNECTED, LINK_INTERRUPTED, HELPER_RESTARTED, SUSPENDED -> false;
             };
         }
 
@@ -63,7 +70,13 @@ public record Incident(Kind kind, long fromNanos, long toNanos, String sentence)
         public boolean mayCrashNodes() {
             return switch (this) {
                 case ENGINE_LOST, HOST_LOST, NODE_DISTURBED, DISK_FULL -> true;
-                case ENGINE_FAILED, ENGINE_RECONNECTED, HELPER_RESTARTED, CONTROL_LOST, SUSPENDED ->
+                case ENGINE_FAILED,
+                        ENGINE_RECONNECTED,
+                        LINK_LOST,
+                        LINK_INTERRUPTED,
+                        HELPER_RESTARTED,
+                        CONTROL_LOST,
+                        SUSPENDED ->
                         false;
             };
         }

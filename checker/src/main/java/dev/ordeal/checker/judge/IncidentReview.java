@@ -23,7 +23,8 @@ import java.util.Set;
 /// | incident | explains |
 /// |---|---|
 /// | one that may crash nodes | whatever was observed after it began |
-/// | a suspension of Ordeal | a lock that went wrong after it began, since its lease may have expired; missing progress, if it lasted beyond the load |
+/// | a suspension of Ordeal, or a lost link between hosts | a lock that went wrong after it began, since its lease may have expired; missing progress, if it lasted beyond the load |
+/// | a link that was interrupted for a few seconds | such a lock |
 public final class IncidentReview {
     /// The figures of the assumptions that [Judgement][dev.ordeal.checker.Judgement] reads.
     public static final String INCIDENTS = "incidents";
@@ -79,15 +80,20 @@ public final class IncidentReview {
         if (incident.kind().mayCrashNodes()) {
             return isOfProgress || isLater;
         }
-        if (incident.kind() != Incident.Kind.SUSPENDED) {
-            return false;
-        }
-        return isOfProgress
-                ? incident.toNanos() >= history.enteredNanos(RunPhase.HEAL)
-                : isLater
+        boolean mayHaveLostLease =
+                !isOfProgress
+                        && isLater
                         && evidence.operations().stream()
                                 .map(history::f)
                                 .anyMatch(LEASED_OPERATIONS::contains);
+        return switch (incident.kind()) {
+            case SUSPENDED, LINK_LOST ->
+                    mayHaveLostLease
+                            || (isOfProgress
+                                    && incident.toNanos() >= history.enteredNanos(RunPhase.HEAL));
+            case LINK_INTERRUPTED -> mayHaveLostLease;
+            default -> false;
+        };
     }
 
     /// Returns the time from which the record shows the violation. Evidence without any time counts as the earliest, so that it stands.

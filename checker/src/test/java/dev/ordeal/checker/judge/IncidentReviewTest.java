@@ -95,6 +95,8 @@ final class IncidentReviewTest {
         "CONTROL_LOST,       3, violated",
         "HELPER_RESTARTED,   3, violated",
         "ENGINE_RECONNECTED, 3, violated",
+        "LINK_LOST,          3, violated",
+        "LINK_INTERRUPTED,   3, violated",
         "SUSPENDED,          3, violated"
     })
     void onlyAnEarlierCrashExplainsALostWrite(Kind kind, int from, String verdict) {
@@ -138,15 +140,21 @@ final class IncidentReviewTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 9, violated", "11, 45, undecided"})
-    void onlyASuspensionAfterTheLoadExplainsLateAnswers(int from, int to, String verdict) {
+    @CsvSource({
+        "SUSPENDED,         2,  9, violated",
+        "SUSPENDED,        11, 45, undecided",
+        "LINK_LOST,        11, 45, undecided",
+        "LINK_INTERRUPTED,  2,  9, violated"
+    })
+    void onlyASuspensionAfterTheLoadExplainsLateAnswers(
+            Kind kind, int from, int to, String verdict) {
         write(1, 1);
         if (to < 10) {
-            incident(Kind.SUSPENDED, from, to);
+            incident(kind, from, to);
         }
         enter(10, RunPhase.HEAL);
         if (to > 10) {
-            incident(Kind.SUSPENDED, from, to);
+            incident(kind, from, to);
         } else {
             IntStream.range(10, 46).forEach(this::failToRead);
         }

@@ -18,6 +18,8 @@ public final class HostTrial {
     public enum Need {
         /// A login, root, namespaces, and datagrams to and from the hosts before it. No run is possible without these.
         NODES,
+        /// Room for the nodes' data.
+        DISK,
         CLOCKS,
         JAVA
     }
@@ -54,11 +56,15 @@ public final class HostTrial {
                             name,
                             need,
                             true,
-                            "Linux on %s; nodes get namespaces, and UDP port %s of %s"
+                            "Linux on %s; nodes get namespaces, and UDP port %s of %s for packets of %s bytes"
                                     .formatted(
                                             host.processor(),
                                             machine.tunnelPort,
-                                            host.findAddress())));
+                                            host.findAddress(),
+                                            network.mtu())));
+            need = Need.DISK;
+            HostDisk disk = host.attempt("measure its disk", () -> new HostDisk(host));
+            results.add(new Result(name, need, disk.hasRoom(), disk.describeRoom()));
             need = Need.CLOCKS;
             Optional<String> whyNoClocks = host.whyNoClocks();
             results.add(

@@ -18,6 +18,8 @@ final class Hosts implements AutoCloseable {
     private static final List<String> NEEDED_PROGRAMS =
             List.of("tar", "gzip", "find", "stat", "od");
 
+    private static final String LOCALHOST = "127.0.0.1 localhost\n::1 localhost ip6-localhost\n";
+
     private final Consumer<String> notes;
     private final SshConnection.LossListener listener;
     private final Map<SshTarget, SshConnection> connections = new LinkedHashMap<>();
@@ -44,6 +46,7 @@ final class Hosts implements AutoCloseable {
                     "the host %s lacks %s: install that"
                             .formatted(host.name(), missing.replace("\n", ", ")));
         }
+        host.attempt("run its login shell", host::addLoginVariables);
         return host;
     }
 
@@ -56,14 +59,14 @@ final class Hosts implements AutoCloseable {
         return connection;
     }
 
-    /// Writes the file that the machines of a host see as `/etc/hosts`: these lines, and then the host's own.
+    /// Writes the file that the machines of a host see as `/etc/hosts`: these lines, and localhost. The host's own names are left out.
     static void writeHostsFile(RemoteHost host, String lines) {
         host.attempt(
                 "write a file",
                 () ->
                         host.runScript(
-                                stream -> stream.write(lines.getBytes(UTF_8)),
-                                "cat - /etc/hosts > hosts"));
+                                stream -> stream.write((lines + LOCALHOST).getBytes(UTF_8)),
+                                "cat > hosts"));
     }
 
     /// Applies a function to all items at the same time, and returns the results in their order. Each round trip may be long.

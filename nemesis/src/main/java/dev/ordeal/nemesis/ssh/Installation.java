@@ -157,7 +157,9 @@ final class Installation {
                 relocateTo(host.directory())
                         .apply(new Shell.Job(command, Map.of(), findWorkingDirectory()));
         Shell.Exit exit =
-                host.attempt("run the install command", () -> host.run(job, INSTALL_LIMIT));
+                host.attempt(
+                        "run the install command",
+                        () -> host.runInstallCommand(job, INSTALL_LIMIT));
         spec.secrets().addText(exit.output() + "\n" + exit.errors());
         if (exit.code() != 0) {
             throw new ClusterException(
@@ -297,8 +299,7 @@ final class Installation {
 
     /// Makes a machine its own copy of the image's files, and returns its directory on the host; empty if there is no image.
     synchronized Optional<Path> copyImageFor(String machine) {
-        String script =
-                "cp -a image \"$1\"; cd \"$1\"; chmod 755 .; mkdir -p dev proc sys tmp etc; rm -f etc/hosts; : > etc/hosts";
+        String script = "cp -a image \"$1\"; chmod 755 \"$1\"";
         Path root = host.directory().resolve("image-" + machine);
         return image.map(any ->
                         host.attempt(

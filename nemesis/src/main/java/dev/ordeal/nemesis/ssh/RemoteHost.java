@@ -23,7 +23,6 @@ import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 
 /// A host to which the run has logged in. It runs commands there, outside of the nodes' namespaces unless they ask to join some.
@@ -33,6 +32,7 @@ final class RemoteHost implements Shell {
 
     static final int NEW_PID_NAMESPACE = 2;
     static final int ERRORS_TO_OUTPUT = 4;
+    static final int MAY_FINISH = 8;
 
     /// The id of no channel.
     static final int NO_NAMESPACES = 0;
@@ -40,15 +40,16 @@ final class RemoteHost implements Shell {
     static final String HELPER = "ordeal-helper";
     static final Path ROOT = Path.of("/");
 
-    private static final Pattern SESSION_VARIABLE =
-            Pattern.compile("SSH_.*|XDG_.*|DBUS_.*|(OLD)?PWD|SHLVL|_");
     private static final Duration TRANSFER_LIMIT = Duration.ofMinutes(10);
     private static final int BUFFER_BYTES = 32 << 10;
 
     private final SshTarget target;
     private final SshConnection connection;
     private final SshConnection.Login login;
-    private final Map<String, String> variables;
+    private volatile Map<String, String> variables;
+
+    /// The channel of the process whose namespaces scripts join; see [#serve].
+    private volatile int sandbox = NO_NAMESPACES;
 
     /// Writes the input of a command.
     interface Input {
@@ -60,8 +61,15 @@ final class RemoteHost implements Shell {
         this.target = target;
         this.connection = connection;
         this.login = connection.awaitLogin();
-        this.variables = parseVariables(login.variables());
-        variables.keySet().removeIf(SESSION_VARIABLE.asMatchPredicate());
+        this.variables = LoginVariables.parse(login.variables());
+    }
+
+    /// Adds the variables that the user's profile sets, and returns all. `sshd` reads no profile if it is given a command.
+    Map<String, String> addLoginVariables() throws IOException {
+        try (InputStream printed = streamScript(LoginVariables.PRINT)) {
+            variables = LoginVariables.merge(variables, new String(printed.readAllBytes(), UTF_8));
+        }
+        return variables;
     }
 
     /// @param assignments each as `NAME=VALUE`
@@ -180,6 +188,12 @@ final class RemoteHost implements Shell {
         return collect(spawn(0, NO_NAMESPACES, addVariables(variables, job)), stream -> {}, limit);
     }
 
+    /// Runs the user's install command. If it is still running when the connection ends, the host gives it time to finish.
+    Exit runInstallCommand(Job job, Duration limit) throws IOException {
+        Channel process = spawn(MAY_FINISH, NO_NAMESPACES, addVariables(variables, job));
+        return collect(process, stream -> {}, limit);
+    }
+
     /// Returns the job with these variables, which its own override.
     static Job addVariables(Map<String, String> inherited, Job job) {
         Map<String, String> all = new TreeMap<>(inherited);
@@ -202,7 +216,7 @@ final class RemoteHost implements Shell {
     private Channel spawnScript(String script, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of("sh", "-ec", script, "sh"));
         command.addAll(List.of(arguments));
-        return spawn(0, NO_NAMESPACES, new Job(command, variables, directory()));
+        return spawn(0, sandbox, new Job(command, variables, directory()));
     }
 
     /// Returns all that a script prints to its standard output. The caller must be able to tell whether that is complete.
@@ -258,11 +272,27 @@ final class RemoteHost implements Shell {
                         directory.toString());
     }
 
-    /// Makes a directory below the run's, and starts a helper that serves it.
+    private synchronized void enterSandbox() throws IOException {
+        if (sandbox == NO_NAMESPACES) {
+            Channel holder =
+                    spawnHelper(
+                            NEW_PID_NAMESPACE,
+                            NO_NAMESPACES,
+                            helper(),
+                            "sandbox",
+                            directory().toString());
+            var _ = talkTo(holder).ask("time"); // It responds when its namespaces are complete.
+            sandbox = holder.id;
+        }
+    }
+
+    /// Makes a directory below the run's for a node, and starts a helper that serves it. From now on that helper and all scripts
+    /// run in a sandbox, because a node may leave links there that lead to the host's files.
     FileServer serve(Path directory) throws IOException {
+        enterSandbox();
         var _ = runScript("mkdir -p \"$1\"", directory.toString());
         return new FileServer(
-                talkTo(spawnHelper(0, NO_NAMESPACES, helper(), "files", directory.toString())),
+                talkTo(spawnHelper(0, sandbox, helper(), "files", directory.toString())),
                 new FileServer.Archives() {
                     @Override
                     public void unpack(byte[] archive) throws IOException {

@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.cluster.Deadline;
 import dev.ordeal.nemesis.cluster.Incidents;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.OptionalLibraries;
@@ -27,7 +28,6 @@ import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.nemesis.system.WallClocks;
 import dev.ordeal.nemesis.transfer.DirectoryCopy;
 import dev.ordeal.nemesis.transfer.FileServer;
-import dev.ordeal.nemesis.transfer.MountedDirectory;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,9 +59,17 @@ final class SshHost extends PublishedHost<RemoteProgram> {
     private static final int CLIENTS_NUMBER = 254;
     private static final Duration FAREWELL = Duration.ofSeconds(2);
 
+    /// How long the copy of a log may stay behind. It is less than `progress` allows, because a log that fills the connection also
+    /// delays the clients.
+    private static final Duration LOG_LIMIT = Duration.ofSeconds(30);
+
+    /// How long a routine look at a log may take. The next one goes on from there.
+    private static final Duration LOG_SLICE = Duration.ofSeconds(1);
+
     private final Incidents incidents = new Incidents();
     private final Hosts hosts;
     private final TunnelNetwork network = new TunnelNetwork();
+    private final HostWatch watch = new HostWatch(network, incidents);
     private final ShiftedClocks clocks = new ShiftedClocks();
 
     /// The last byte of each node's address, from 1.
@@ -72,6 +80,12 @@ final class SshHost extends PublishedHost<RemoteProgram> {
 
     /// The variables of each node's last launch, which its commands get too.
     private final Map<NodeId, Map<String, String>> variables = new ConcurrentHashMap<>();
+
+    /// Since when the copy of a node's log has not caught up with the log.
+    private final Map<NodeId, Long> behindSinceNanos = new ConcurrentHashMap<>();
+
+    /// The nodes whose log has missed its deadline, and is not fetched any more.
+    private final Set<NodeId> lagging = ConcurrentHashMap.newKeySet();
 
     private volatile List<Installation> installations = List.of();
     private volatile boolean runsInImage;
@@ -85,7 +99,7 @@ final class SshHost extends PublishedHost<RemoteProgram> {
             Installation installation,
             Path directory,
             FileServer server,
-            MountedDirectory files) {}
+            DirectoryCopy files) {}
 
     SshHost(ClusterSpec spec) {
         super(spec);
@@ -158,6 +172,7 @@ final class SshHost extends PublishedHost<RemoteProgram> {
         }
         runsInImage = Installation.installAll(launches, spec);
         writeHostsFiles();
+        watch.start();
     }
 
     private static void requireClocks(RemoteHost host) {
@@ -210,6 +225,7 @@ final class SshHost extends PublishedHost<RemoteProgram> {
                         .resolve(spec.directory().relativize(local));
         FileServer server = host.attempt("make a directory", () -> host.serve(remote));
         Machine machine = network.add(name, host, number, installation.copyImageFor(name.name()));
+        watch.addDiskOf(host);
         return new Site(
                 machine,
                 installation,
@@ -389,6 +405,12 @@ final class SshHost extends PublishedHost<RemoteProgram> {
         }
     }
 
+    /// Records a full disk before the end of the node, which that may explain.
+    @Override
+    public void requireNotStoppedFromOutside(NodeId node) {
+        watch.checkDiskOf(installationOf(node).host);
+    }
+
     @Override
     public String process(NodeId node) {
         return started.containsKey(node) ? "process " + started(node).pid : "no process";
@@ -402,9 +424,25 @@ final class SshHost extends PublishedHost<RemoteProgram> {
     @Override
     public void fetchLog(NodeId node, boolean all) {
         Site site = sites.get(node);
-        if (site != null && !closed) {
-            control(node, "send the log of", site.files::follow);
+        if (site == null || closed || lagging.contains(node)) {
+            return;
         }
+        long nowNanos = System.nanoTime();
+        long limitNanos =
+                behindSinceNanos.computeIfAbsent(node, first -> nowNanos) + LOG_LIMIT.toNanos();
+        long untilNanos = all ? limitNanos : nowNanos + LOG_SLICE.toNanos();
+        if (query(node, "send the log of", () -> site.files.followUntil(untilNanos))) {
+            behindSinceNanos.remove(node);
+        } else if (System.nanoTime() - limitNanos >= 0) {
+            lagging.add(node);
+            throw incidents.fail(
+                    Kind.CONTROL_LOST, limitNanos - LOG_LIMIT.toNanos(), describeLag(node));
+        }
+    }
+
+    private String describeLag(NodeId node) {
+        return "the host %s could not send the log of %s within %s s (let the node log less, or use a faster link)"
+                .formatted(installationOf(node).host.name(), node, LOG_LIMIT.toSeconds());
     }
 
     /// Each look at a log takes some round trips.
@@ -550,6 +588,7 @@ final class SshHost extends PublishedHost<RemoteProgram> {
     @Override
     public void close() {
         closed = true;
+        watch.close();
         boolean wasInterrupted = Thread.interrupted();
         try (hosts) {
             Set.copyOf(doors.keySet()).forEach(this::closeDoors);
@@ -572,7 +611,10 @@ final class SshHost extends PublishedHost<RemoteProgram> {
             program.sendStopSignal();
             var _ = program.init.awaitExit(FAREWELL);
             program.kill();
-            site.files.follow();
+            if (lagging.contains(node)
+                    || !site.files.followUntil(System.nanoTime() + LOG_LIMIT.toNanos())) {
+                throw new Deadline.Exceeded(describeLag(node));
+            }
             if (!isHurried) {
                 site.files.download("");
             }

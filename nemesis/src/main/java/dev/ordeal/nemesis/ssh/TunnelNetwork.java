@@ -9,13 +9,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// The machines of a run, and the network between them. Their helpers send each other the nodes' packets as UDP datagrams, directly
 /// from host to host; see `tunnel.c`. Thread-safe.
@@ -25,17 +28,29 @@ final class TunnelNetwork implements HelperLinks.Topology {
     /// A firewall drops the first datagrams, until its own host has sent some to their sender.
     private static final int PING_ATTEMPTS = 5;
 
+    /// How often packets of all sizes are tried, since a network may lose some by chance.
+    private static final int SIZE_ROUNDS = 3;
+
+    /// The size of packets where all paths carry them; the same as in `tunnel.c`.
+    private static final int LARGEST_MTU = 1340;
+
     final HelperLinks links = new HelperLinks(this);
 
     private final long key = new SecureRandom().nextLong(1, Long.MAX_VALUE);
     private final Map<NodeId, Member> members = new ConcurrentSkipListMap<>();
     private final Map<Link, Long> roundTripNanos = new ConcurrentHashMap<>();
 
+    /// The largest packet that all paths between the machines carry.
+    private final AtomicInteger mtu = new AtomicInteger(LARGEST_MTU);
+
     /// A machine, with what its helper was last told. Its lock guards both.
     private static final class Member {
         final Machine machine;
         final SentTraffic traffic = new SentTraffic();
         String impairments = "";
+
+        /// Whether it and the earlier machines know each other.
+        volatile boolean isConnected;
 
         Member(Machine machine) {
             this.machine = machine;
@@ -52,7 +67,8 @@ final class TunnelNetwork implements HelperLinks.Topology {
                         "make the namespaces of a node",
                         () -> new Machine(host, number, node.name(), image, key));
         List<NodeId> others = List.copyOf(members.keySet());
-        members.put(node, new Member(machine));
+        Member member = new Member(machine);
+        members.put(node, member);
         try {
             Hosts.runInParallel(
                     others,
@@ -60,6 +76,8 @@ final class TunnelNetwork implements HelperLinks.Topology {
                             host.attempt(
                                     "connect a node to the others",
                                     () -> connect(new Link(node, other))));
+            Hosts.runInParallel(List.copyOf(members.keySet()), this::applyMtu);
+            member.isConnected = true;
             return machine;
         } catch (ClusterException e) {
             members.remove(node);
@@ -67,7 +85,33 @@ final class TunnelNetwork implements HelperLinks.Topology {
         }
     }
 
-    /// Tells both ends of a link where the other is, and returns the time of a ping.
+    private void applyMtu(NodeId node) {
+        Machine machine = machine(node);
+        machine.host.attempt(
+                "set the size of packets", () -> machine.helper.ask("mtu " + mtu.get()));
+    }
+
+    /// Returns the size of the packets that the nodes send.
+    int mtu() {
+        return mtu.get();
+    }
+
+    /// Returns the largest packet that gets from one machine to another and back.
+    private static int findPathMtu(Machine from, Machine to) throws IOException {
+        int largest = 0;
+        for (int round = 0; round <= SIZE_ROUNDS && largest < LARGEST_MTU; round++) {
+            largest = Integer.parseInt(from.helper.ask("sizes " + to.number));
+            var _ = flush(from, to);
+        }
+        if (largest == 0) {
+            throw new ClusterException(
+                    "the network between the hosts %s and %s carries only UDP datagrams of less than 550 bytes: raise its MTU"
+                            .formatted(from.host.name(), to.host.name()));
+        }
+        return largest;
+    }
+
+    /// Tells both ends of a link where the other is, finds out how large its packets can be, and returns the time of a ping.
     private long connect(Link link) throws IOException {
         Machine from = machine(link.from());
         Machine to = machine(link.to());
@@ -79,6 +123,7 @@ final class TunnelNetwork implements HelperLinks.Topology {
                 long tookNanos = System.nanoTime() - beganNanos;
                 roundTripNanos.put(link, tookNanos);
                 roundTripNanos.put(link.reverse(), tookNanos);
+                mtu.accumulateAndGet(findPathMtu(from, to), Math::min);
                 return tookNanos;
             }
         }
@@ -104,6 +149,26 @@ final class TunnelNetwork implements HelperLinks.Topology {
     /// Whether the receiver's helper answers a ping in time. The ping follows all earlier packets, and no fault hits it.
     private static boolean flush(Machine from, Machine to) throws IOException {
         return from.helper.ask("flush " + to.number, PING_WAIT).isPresent();
+    }
+
+    /// Returns the links between machines on different hosts.
+    List<Link> listLinksBetweenHosts() {
+        Map<NodeId, Member> connected = new TreeMap<>(members);
+        connected.values().removeIf(member -> !member.isConnected);
+        List<Link> found = new ArrayList<>();
+        connected.forEach((from, sender) ->
+                connected.forEach((to, receiver) -> {
+                    if (!sender.machine.host.equals(receiver.machine.host)) {
+                        found.add(new Link(from, to));
+                    }
+                }));
+        return found;
+    }
+
+    /// Returns for how long no keepalive has arrived over a link. They pass all of our faults, so a silence is the network's own.
+    long measureSilenceNanos(Link link) throws IOException {
+        return Long.parseLong(
+                machine(link.to()).helper.ask("silence " + machine(link.from()).number));
     }
 
     boolean contains(NodeId node) {

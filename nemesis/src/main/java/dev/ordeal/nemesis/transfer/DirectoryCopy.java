@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
 
 /// A volume, or a directory on another host, that stands in for a directory of this machine. Files are copied between the two on request.
 public final class DirectoryCopy implements MountedDirectory {
@@ -79,13 +80,26 @@ public final class DirectoryCopy implements MountedDirectory {
 
     @Override
     public void follow() {
+        var _ = follow(() -> false);
+    }
+
+    /// The same, but it stops at this time of [System#nanoTime]. A log may grow faster than it can be copied.
+    ///
+    /// @return whether the copies have all that the files had at the start
+    public boolean followUntil(long nanos) {
+        return follow(() -> System.nanoTime() - nanos >= 0);
+    }
+
+    private boolean follow(BooleanSupplier isOver) {
+        List<String> unfinished = new ArrayList<>();
         copy(
                 "from",
                 () -> {
                     for (FileServer.Listed file : server.list("")) {
                         // An empty file may be a mark of ours that was just deleted here.
-                        if (file.size() > 0 || copies.containsKey(file.path())) {
-                            followFile(file);
+                        boolean isWanted = file.size() > 0 || copies.containsKey(file.path());
+                        if (isWanted && !followFile(file, isOver)) {
+                            unfinished.add(file.path());
                         }
                     }
                     for (FileServer.Listed file : server.list("data")) {
@@ -93,16 +107,18 @@ public final class DirectoryCopy implements MountedDirectory {
                             if (!copies.containsKey(file.path())) {
                                 Files.setPosixFilePermissions(directory.resolve("data"), PRIVATE);
                             }
-                            followFile(file);
+                            var _ = followFile(file, isOver);
                         }
                     }
                 });
+        return unfinished.isEmpty();
     }
 
-    private void followFile(FileServer.Listed file) throws IOException {
+    /// Copies at least one chunk of a file that has changed. Returns false if the time was over before the rest.
+    private boolean followFile(FileServer.Listed file, BooleanSupplier isOver) throws IOException {
         Copied last = copies.get(file.path());
         if (last != null && last.listed.equals(file) && last.length >= file.size()) {
-            return;
+            return true;
         }
         long length = last != null && wasAppendedTo(file, last) ? last.length : 0;
         long limit = Math.min(file.size(), length + MAX_GROWTH_BYTES);
@@ -114,11 +130,12 @@ public final class DirectoryCopy implements MountedDirectory {
                 chunk = server.read(file.path(), length);
                 copy.write(chunk);
                 length += chunk.length;
-            } while (chunk.length > 0 && length < limit);
+            } while (chunk.length > 0 && length < limit && !isOver.getAsBoolean());
             copy.setLength(length);
             byte[] tail =
                     Arrays.copyOfRange(chunk, Math.max(0, chunk.length - TAIL_BYTES), chunk.length);
             copies.put(file.path(), new Copied(file, length, ByteBuffer.wrap(tail)));
+            return chunk.length == 0 || length >= limit;
         }
     }
 

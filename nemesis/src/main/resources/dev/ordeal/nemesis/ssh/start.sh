@@ -2,7 +2,8 @@
 # It is one compound command, so sh has read all of it before the helper's bytes follow on the same input.
 {
   directory=$(mktemp -d "${parent:-${TMPDIR:-/var/tmp}}/ordeal-host-XXXXXXXX") || exit
-  trap 'rm -rf "$directory"' EXIT
+  # If the helper is killed, it leaves the layers of its overlays, which belong to root.
+  trap 'rm -rf "$directory" 2> /dev/null || sudo -n rm -rf "$directory"' EXIT
   trap 'exit 1' HUP INT PIPE TERM
   # The empty line ends a banner that has no line break.
   printf '\nordeal-host: %s %s %s\n' "$(uname -s)" "$(uname -m)" "$directory"

@@ -34,12 +34,14 @@ final class HostsReport {
     }
 
     private static boolean isBlocking(HostTrial.Result result) {
-        return !result.isMet() && result.need() == HostTrial.Need.NODES;
+        return !result.isMet()
+                && (result.need() == HostTrial.Need.NODES || result.need() == HostTrial.Need.DISK);
     }
 
     private static String nameOf(HostTrial.Need need) {
         return switch (need) {
             case NODES -> "nodes";
+            case DISK -> "disk";
             case CLOCKS -> "clock faults";
             case JAVA -> "Java";
         };

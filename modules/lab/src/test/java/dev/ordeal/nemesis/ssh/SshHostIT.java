@@ -42,6 +42,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Nodes on [ThreeHosts], without a load. After each test the hosts must be as they were.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -68,6 +70,9 @@ final class SshHostIT {
                 close $client;
             }
             """;
+
+    private static final Shell.Job READ_CAPABILITIES =
+            new Shell.Job(List.of("grep", "CapBnd", "/proc/self/status"), Map.of(), Path.of("/"));
 
     private final EventLoop loop = new EventLoop();
     private ThreeHosts hosts;
@@ -247,12 +252,9 @@ final class SshHostIT {
 
     @Test
     void faultsOfFilesFollowNoLinkOutOfTheRun(@TempDir Path directory) throws IOException {
+        var unused = hosts.runOn("a", "echo mine > /run/own");
         try (LiveCluster cluster = start("a", specify(1, directory))) {
-            var _ =
-                    runAt(
-                            cluster,
-                            N1,
-                            "echo mine > /run/own; ln -s /run/own data/link; ln -s /run data/folder");
+            unused = runAt(cluster, N1, "ln -s /run/own data/link; ln -s /run data/folder");
             loop.runUntil(cluster.strike(new Injection.Killed(Set.of(N1))));
 
             assertThat(cluster.host().dataFiles(N1)).isEqualTo(Map.of("starts", 8L));
@@ -265,6 +267,141 @@ final class SshHostIT {
             assertThat(cluster.host().wipe(N1)).isEqualTo(3);
         }
         assertThat(hosts.runOn("a", "cat /run/own")).isEqualTo("mine");
+    }
+
+    /// The node is root on `a`, and may use sudo on `b`. It tries each mount of the host: the root, a tmpfs, and a mounted file.
+    @ParameterizedTest
+    @Tag("landing")
+    @CsvSource({"a, ''", "b, sudo -n"})
+    void aNodeCannotChangeItsHost(String host, String sudo, @TempDir Path directory)
+            throws IOException {
+        String prepare =
+                """
+                mkdir '/run/a store' && mount -t tmpfs none '/run/a store' && echo precious | tee /run/table > '/run/a store/table'; \
+                perl -MIO::Socket::UNIX -e '$s = IO::Socket::UNIX->new(Local => "/run/service", Listen => 9); fork and exit; sleep' > /dev/null 2>&1\
+                """;
+        String damage =
+                """
+                exec 2> /dev/null
+                cat '/run/a store/table'
+                rm -rf /run/table '/run/a store'/* && echo changed | tee /etc/ordeal-test > /home/ordeal-test && cat /etc/ordeal-test
+                for file in /etc/passwd /proc/sys/vm/swappiness /proc/sysrq-trigger /sys/kernel/mm/transparent_hugepage/enabled \
+                    /sys/fs/cgroup /tmp/ordeal-run/ordeal-helper; do
+                  if [ -w $file ]; then echo $file is writable; fi
+                done
+                perl -MIO::Socket::UNIX -e 'print "the socket answers\n" if IO::Socket::UNIX->new("/run/service")'
+                if mknod /tmp/null c 1 3 || mount -t tmpfs none /mnt || chmod 666 /dev/null; then echo privileged; fi
+                find /dev -type b
+                grep CapBnd /proc/self/status | cut -f 2
+                """;
+        var unused = hosts.runOn(host, prepare);
+        try {
+            try (LiveCluster cluster = start(host, specify(1, directory))) {
+                unused = runAt(cluster, N1, "cat > /tmp/damage <<'END'\n" + damage + "END");
+                assertThat(runAt(cluster, N1, sudo + " sh /tmp/damage").lines())
+                        .containsExactly("precious", "changed", "00000000a00425fb");
+
+                loop.runUntil(cluster.strike(new Injection.Killed(Set.of(N1))));
+                assertThat(cluster.host().shellWhileDown(N1).run(READ_CAPABILITIES, LIMIT).output())
+                        .contains("00000000a00425fb");
+            }
+            assertThat(hosts.runOn(host, "cat /run/table '/run/a store/table'; ls /etc /home"))
+                    .startsWith("precious\nprecious")
+                    .doesNotContain("ordeal-test");
+        } finally {
+            unused =
+                    hosts.runOn(host, "pkill -f '^perl -MIO::Socket::UNIX'; umount '/run/a store'");
+        }
+    }
+
+    @Test
+    void theFilesOfALaunchFollowNoLinkOutOfTheRun(@TempDir Path directory) throws IOException {
+        TestedSystem system = new Echo(program, launch -> launch.file("conf/own", "the node's"));
+        var unused = hosts.runOn("a", "echo mine > /run/own");
+        try (LiveCluster cluster = start("a", new ClusterSpec(1, directory, system))) {
+            unused = runAt(cluster, N1, "rm -r conf && ln -s /run conf");
+            strikeAndHeal(cluster, new Injection.Killed(Set.of(N1)));
+        }
+        assertThat(hosts.runOn("a", "cat /run/own")).isEqualTo("mine");
+    }
+
+    @Test
+    void theInstallCommandFinishesAlthoughItsConnectionEnds() throws IOException {
+        String install =
+                "touch /run/begun; sleep 2; head -c 1000000 /dev/zero; touch /run/finished";
+        try (Hosts connections = new Hosts((nanos, sentence) -> {}, note -> {})) {
+            RemoteHost host = connections.connect(SshTarget.parseAll("a").getFirst());
+            Shell.Job job = new Shell.Job(List.of("sh", "-c", install), Map.of(), Path.of("/"));
+            assertThat(host.runInstallCommand(job, Duration.ofMillis(100)).code())
+                    .isEqualTo(Shell.Exit.TIMED_OUT);
+        }
+        assertThat(hosts.runOn("a", "ls /run")).contains("begun", "finished");
+    }
+
+    @Test
+    void aNodeHasTheVariablesOfTheLoginShell(@TempDir Path directory) throws IOException {
+        String profile = "echo Hello; read -t 0 ignored; export PATH=/opt/store:$PATH LEVEL=high";
+        var unused = hosts.runOn("c", "echo '%s' > /home/tester/.profile".formatted(profile));
+        try (LiveCluster cluster = start("c", specify(1, directory))) {
+            assertThat(runAt(cluster, N1, "echo $LEVEL $PATH")).startsWith("high /opt/store:");
+        } finally {
+            unused = hosts.runOn("c", "rm /home/tester/.profile");
+        }
+    }
+
+    @Test
+    void packetsHaveTheSizeThatThePathCarries(@TempDir Path directory) throws IOException {
+        String echo =
+                "exec 3<> /dev/tcp/n2/2379; head -c 50000 /dev/zero >&3; head -c 50000 <&3 | wc -c";
+        var unused = hosts.run("ip link set to-b mtu 1100");
+        try (LiveCluster cluster = start("a,b", specify(2, directory))) {
+            assertThat(runAt(cluster, N1, "bash -c '%s'".formatted(echo))).isEqualTo("50000");
+            assertThat(runAt(cluster, N1, "cat /sys/class/net/eth0/mtu")).isEqualTo("1040");
+        } finally {
+            unused = hosts.run("ip link set to-b mtu 1500");
+        }
+    }
+
+    /// Ordeal's own partition and pause, which are in force meanwhile, are no incident.
+    @Test
+    void aNetworkThatDropsTheTunnelIsAnIncident(@TempDir Path directory) {
+        String rule = "iptables-legacy %s INPUT -p udp -s 192.168.77.3 -j DROP";
+        try {
+            Incident incident =
+                    awaitIncidentAfter(() -> hosts.runOn("a", rule.formatted("-I")), directory);
+
+            assertThat(incident.kind()).isEqualTo(Incident.Kind.LINK_LOST);
+            assertThat(incident.sentence()).startsWith("the network between the hosts a and c ");
+        } finally {
+            var _ = hosts.runOn("a", rule.formatted("-D"));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "cat /dev/zero > big,                                is full",
+        "mkdir many && cd many && seq 2000 | xargs touch,    has no inodes left"
+    })
+    void aFullDiskIsAnIncidentUnlessTheNodeHasFilledIt(
+            String fill, String state, @TempDir Path directory) throws IOException {
+        var unused = hosts.runOn("a", "mount -t tmpfs -o size=40m,nr_inodes=1500 none /mnt");
+        try (LiveCluster cluster = start("a:/mnt", specify(1, directory))) {
+            CompletableFuture<Incident> first = new CompletableFuture<>();
+            cluster.onIncident(first::complete);
+
+            unused = runAt(cluster, N1, "cd /var/lib; %s 2> /dev/null; true".formatted(fill));
+            cluster.host().requireNotStoppedFromOutside(N1);
+            unused = runAt(cluster, N1, "rm -rf /var/lib/big /var/lib/many");
+            cluster.host().requireNotStoppedFromOutside(N1);
+            long beganNanos = System.nanoTime();
+            unused = hosts.runOn("a", "cd /mnt; %s 2> /dev/null; true".formatted(fill));
+
+            Incident incident = loop.runUntil(first);
+            assertThat(incident.sentence()).isEqualTo("the disk of /mnt on the host a " + state);
+            assertThat(incident.toNanos()).isGreaterThan(beganNanos);
+        } finally {
+            unused = hosts.runOn("a", "umount -l /mnt");
+        }
     }
 
     @Test
