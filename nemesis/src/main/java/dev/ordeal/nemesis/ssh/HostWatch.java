@@ -125,7 +125,8 @@ final class HostWatch implements AutoCloseable {
                             + " has stopped carrying the nodes' UDP datagrams, without a fault of Ordeal");
         } else if (silenceNanos >= INTERRUPTED_NANOS) {
             silentSinceNanos.putIfAbsent(hosts, nowNanos - silenceNanos);
-        } else if (silentSinceNanos.remove(hosts) instanceof Long sinceNanos) {
+        } else if (silentSinceNanos.containsKey(hosts)) {
+            long sinceNanos = silentSinceNanos.remove(hosts);
             incidents.report(
                     Kind.LINK_INTERRUPTED,
                     sinceNanos,
