@@ -185,7 +185,7 @@ public final class MissingCommits implements Commits {
     @Override
     public String describeChange(int commit, int key) {
         int[] writes = findSteps(commit, key).filter(t::writes).toArray();
-        return "%s %s to key %s"
+        return "%s %s to %s"
                 .formatted(
                         t.kind.get(writes[0]) == Transactions.APPEND ? "appended" : "wrote",
                         IntStream.of(writes)

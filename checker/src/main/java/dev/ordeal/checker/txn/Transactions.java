@@ -279,8 +279,9 @@ public final class Transactions {
         return lists.get(version.get(step));
     }
 
+    /// Returns `key 7`, because a bare number in a sentence could be a value too.
     String keyName(int key) {
-        return Descriptions.value(values.get(keys.get(key)));
+        return "key " + Descriptions.value(values.get(keys.get(key)));
     }
 
     String valueName(int version) {

@@ -75,7 +75,7 @@ final class TransactionCheckTest {
         assertThat(broken.verdict()).isInstanceOf(Verdict.Violated.class);
         assertThat(broken.verdict().sentence())
                 .startsWith("write skew (G2-item): ")
-                .contains("T0 read x without the 2 that T1 wrote to it")
+                .contains("T0 read key x without the 2 that T1 wrote to it")
                 .endsWith("; that is not serializable");
         assertThat(((Verdict.Violated) broken.verdict()).evidence().getFirst().operations())
                 .containsExactlyInAnyOrder(0, 1);

@@ -372,8 +372,8 @@ final class TransactionCheckerTest {
         assertThat(skew.operations()).containsExactlyInAnyOrder(0, 1);
         assertThat(skew.steps())
                 .containsExactlyInAnyOrder(
-                        "T0 read x without the 2 that T1 wrote to it",
-                        "T1 read y without the 1 that T0 wrote to it");
+                        "T0 read key x without the 2 that T1 wrote to it",
+                        "T1 read key y without the 1 that T0 wrote to it");
         assertThat(report.ruledOut())
                 .contains(SERIALIZABLE, ConsistencyModel.REPEATABLE_READ)
                 .doesNotContain(ConsistencyModel.SNAPSHOT_ISOLATION);

@@ -44,8 +44,8 @@ final class EvidenceGraphTest {
                                 {"time":7,"process":2,"type":"ok","f":"txn","value":[["r","y",[]],["append","x",2]]}
                                 """))
                 .contains(
-                        "0 -> 1 [ label=\"T0 read x without the 2 that T1 wrote to it\" ]",
-                        "1 -> 0 [ label=\"T1 read y without the 1 that T0 wrote to it\" ]");
+                        "0 -> 1 [ label=\"T0 read key x without the 2 that T1 wrote to it\" ]",
+                        "1 -> 0 [ label=\"T1 read key y without the 1 that T0 wrote to it\" ]");
     }
 
     @Test
