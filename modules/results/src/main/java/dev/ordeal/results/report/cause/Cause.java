@@ -1,5 +1,6 @@
 package dev.ordeal.results.report.cause;
 
+import dev.ordeal.results.report.nodes.DecidingVoters;
 import dev.ordeal.results.report.requests.RequestReport;
 import dev.ordeal.results.report.requests.RequestTrail;
 import dev.ordeal.results.report.data.RunData;
@@ -144,6 +145,7 @@ public record Cause(
         Stream<Optional<String>> ofNodes =
                 Stream.of(
                         SharedVoters.of(run, violation).flatMap(SharedVoters::describe),
+                        DecidingVoters.of(run, violation).map(DecidingVoters::describe),
                         new PowerFailures(run).unsyncedWrite(violation),
                         run.isApplication()
                                 ? Optional.empty()

@@ -1,5 +1,6 @@
 package dev.ordeal.results.report.cause;
 
+import dev.ordeal.results.report.nodes.DecidingVoters;
 import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.findings.LogDamage;
@@ -28,7 +29,7 @@ record ListedFaults(List<Timeline.Strike> shown, String remark) {
     private static final String MERGED = "; equal ones at the same time are listed once";
 
     /// For a replicated system: all strikes that shrinking kept, or else those that hit the nodes of the evidence or their
-    /// leaders. The strikes that may have damaged a diverging log come first, however old they are.
+    /// leaders. The strikes that may have damaged a diverging log, or that of a deciding voter, come first, however old they are.
     ///
     /// @param earlier the strikes that began before the violation
     static ListedFaults atNodes(
@@ -46,7 +47,14 @@ record ListedFaults(List<Timeline.Strike> shown, String remark) {
                                         || !Collections.disjoint(strike.targets(), nodes)
                                         || addsToOtherCut(strike, violation, earlier))
                         .toList();
-        List<Timeline.Strike> damaging = new LogDamage(run, violation).findSuspects(hits);
+        List<Timeline.Strike> atVoters =
+                DecidingVoters.of(run, violation).map(DecidingVoters::findFaults).orElse(List.of());
+        List<Timeline.Strike> damaging =
+                Stream.concat(
+                                new LogDamage(run, violation).findSuspects(hits).stream(),
+                                atVoters.stream())
+                        .distinct()
+                        .toList();
         Comparator<Timeline.Strike> order =
                 Comparator.comparing((Timeline.Strike strike) -> !damaging.contains(strike))
                         .thenComparing(strike -> Boolean.FALSE.equals(strike.effective()))

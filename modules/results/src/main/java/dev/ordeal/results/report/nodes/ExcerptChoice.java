@@ -193,7 +193,10 @@ final class ExcerptChoice {
                                 ? RELATED
                                 : BACKGROUND));
         addElections();
-        SharedVoters.of(run, violation).ifPresent(this::addBallots);
+        SharedVoters.of(run, violation).map(SharedVoters::listBallots).ifPresent(this::addBallots);
+        DecidingVoters.of(run, violation)
+                .map(DecidingVoters::listBallots)
+                .ifPresent(this::addBallots);
         addLateMessages();
 
         List<Item> chosen =
@@ -366,8 +369,8 @@ final class ExcerptChoice {
                                 RELATED));
     }
 
-    private void addBallots(SharedVoters voters) {
-        for (SharedVoters.Ballot ballot : voters.listBallots()) {
+    private void addBallots(List<Ballots.Ballot> ballots) {
+        for (Ballots.Ballot ballot : ballots) {
             addLineAndLeadUp(ballot.voter(), ballot.atNanos(), ballot.line(), PROOF);
         }
     }

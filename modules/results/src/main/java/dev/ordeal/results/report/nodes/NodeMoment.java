@@ -27,7 +27,7 @@ public record NodeMoment(
         return new NodeMoment(node, nanos, nanos, "", null);
     }
 
-    /// The moments of the evidence in the order of time, with one for each node that its sentence names. Two leaders come with their voters.
+    /// The moments of the evidence in the order of time, with one for each node that its sentence names. Two leaders, and diverged logs, come with their voters.
     public static List<NodeMoment> allOf(RunData run, ChosenViolation violation) {
         List<NodeMoment> moments = new ArrayList<>();
         for (int index : violation.named.operations(MAX_OPERATIONS)) {
@@ -52,6 +52,9 @@ public record NodeMoment(
                 .limit(MAX_FACTS)
                 .forEach(moments::add);
         SharedVoters.of(run, violation).map(SharedVoters::listMoments).ifPresent(moments::addAll);
+        DecidingVoters.of(run, violation)
+                .map(DecidingVoters::listMoments)
+                .ifPresent(moments::addAll);
         for (String node : run.nodeNames()) {
             if (violation.named.hasNode(node) && !nodes(moments).contains(node)) {
                 moments.add(at(node, violation.atNanos));

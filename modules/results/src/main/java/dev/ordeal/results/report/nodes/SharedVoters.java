@@ -2,10 +2,8 @@ package dev.ordeal.results.report.nodes;
 
 import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.commit.ElectionRules;
-import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeFact;
-import dev.ordeal.checker.commit.NodeStreams;
-import dev.ordeal.results.record.Mentions;
+import dev.ordeal.results.report.nodes.Ballots.Ballot;
 import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import java.util.ArrayList;
@@ -13,27 +11,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Finds the nodes that may have elected both leaders of one term. Two majorities have a node in common, so the mistake is usually
 /// at that node, and not at a leader.
 public final class SharedVoters {
-    private static final Pattern VOTE = Pattern.compile("(?i)vot(e|ing)");
     private static final Set<String> CHANGES_OF_MEMBERS = Set.of("membership", "replacement");
-
-    /// Matches the lines about votes that give none, such as those of a pre-vote, a refusal or a start.
-    private static final Pattern NO_BALLOT =
-            Pattern.compile(
-                    "(?i)pre.?vote|reject|den(y|ie)|refus|ignor|\\bnot\\b|false|already|having|receiv|start|load|recover");
-
-    /// A vote in the term of the two leaders.
-    ///
-    /// @param candidate the leader that it names; null if it names neither of them, or both
-    /// @param line null if the node has recorded it in another way
-    record Ballot(String voter, long atNanos, @Nullable String candidate, @Nullable String line) {}
 
     private final RunData run;
     private final long untilNanos;
@@ -48,7 +32,7 @@ public final class SharedVoters {
         this.elections = elections;
         this.term = elections.getFirst().term();
         this.leaders = elections.stream().map(NodeFact::node).toList();
-        this.ballots = run.nodeNames().stream().flatMap(this::findBallots).toList();
+        this.ballots = new Ballots(run, term, leaders, untilNanos).findAll();
     }
 
     /// Empty unless the violation is a term with two leaders.
@@ -60,51 +44,14 @@ public final class SharedVoters {
                 : Optional.empty();
     }
 
-    /// Finds the votes that a node has recorded, or else the lines of its log that seem to be votes. Most descriptions have no pattern for them.
-    private Stream<Ballot> findBallots(String node) {
-        List<Ballot> recorded = new ArrayList<>();
-        for (NodeStreams streams : run.nodesOrLogged()) {
-            for (NodeEvent event :
-                    streams.node().equals(node) ? streams.events() : List.<NodeEvent>of()) {
-                if (event instanceof NodeEvent.Vote vote
-                        && vote.currentTerm() == term
-                        && vote.vote() != null) {
-                    recorded.add(
-                            new Ballot(
-                                    node,
-                                    run.recorded(node, vote),
-                                    findLeaderIn(vote.vote()),
-                                    vote.line()));
-                }
-            }
-        }
-        if (!recorded.isEmpty()) {
-            return recorded.stream();
-        }
-        Pattern ofTerm = Pattern.compile("(?i)term\\W{0,3}" + term + "\\b");
-        return run.logLines().lines().stream()
-                .filter(line -> line.node().equals(node) && line.atNanos() <= untilNanos)
-                .filter(line ->
-                        VOTE.matcher(line.text()).find() && ofTerm.matcher(line.text()).find())
-                .filter(line -> !NO_BALLOT.matcher(line.text()).find())
-                .map(line ->
-                        new Ballot(node, line.atNanos(), findLeaderIn(line.text()), line.text()));
-    }
-
-    private @Nullable String findLeaderIn(String text) {
-        List<String> named =
-                leaders.stream().filter(leader -> Mentions.hasWord(text, leader)).toList();
-        return named.size() == 1 ? named.getFirst() : null;
-    }
-
     /// Returns the first vote of a node for each of the two leaders, in the order of time.
     private List<Ballot> listVotesForLeaders(String node) {
         return leaders.stream()
                 .flatMap(leader ->
                         ballots.stream()
                                 .filter(ballot ->
-                                        ballot.voter.equals(node)
-                                                && leader.equals(ballot.candidate))
+                                        ballot.voter().equals(node)
+                                                && leader.equals(ballot.candidate()))
                                 .limit(1))
                 .sorted(Comparator.comparingLong(Ballot::atNanos))
                 .toList();
@@ -131,7 +78,8 @@ public final class SharedVoters {
             return listVotesForLeaders(doubleVoter.get());
         }
         return listSuspects().stream()
-                .map(node -> ballots.stream().filter(ballot -> ballot.voter.equals(node)).toList())
+                .map(node ->
+                        ballots.stream().filter(ballot -> ballot.voter().equals(node)).toList())
                 .filter(own -> !own.isEmpty())
                 .flatMap(own -> Stream.of(own.getFirst(), own.getLast()).distinct())
                 .toList();
@@ -144,7 +92,7 @@ public final class SharedVoters {
         for (String node : listSuspects()) {
             List<Long> voted =
                     known.stream()
-                            .filter(ballot -> ballot.voter.equals(node))
+                            .filter(ballot -> ballot.voter().equals(node))
                             .map(Ballot::atNanos)
                             .toList();
             List<Long> elected =
@@ -188,8 +136,8 @@ public final class SharedVoters {
         String restart =
                 run.timeline.outages(run.history(), voter).stream()
                         .filter(outage ->
-                                outage.fromNanos() >= votes.getFirst().atNanos
-                                        && outage.fromNanos() <= votes.getLast().atNanos)
+                                outage.fromNanos() >= votes.getFirst().atNanos()
+                                        && outage.fromNanos() <= votes.getLast().atNanos())
                         .findFirst()
                         .map(outage ->
                                 " In between, it went down at "
@@ -203,9 +151,9 @@ public final class SharedVoters {
                         votes.stream()
                                 .map(vote ->
                                         "for "
-                                                + vote.candidate
+                                                + vote.candidate()
                                                 + " at "
-                                                + Descriptions.at(vote.atNanos))
+                                                + Descriptions.at(vote.atNanos()))
                                 .collect(Collectors.joining(", and ")),
                         restart);
     }

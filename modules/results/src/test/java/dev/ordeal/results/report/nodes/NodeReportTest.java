@@ -146,6 +146,37 @@ final class NodeReportTest {
                 .noneMatch(text -> text.contains("n2 had just called"));
     }
 
+    /// n3 loses the entry of n1 with its power, and then elects n2. It applies nothing, and later faults hit the other nodes.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void divergedLogsNameTheDecidingVoterAndTheFaultThatHitIt(boolean logsVotes)
+            throws IOException {
+        run.leads(10, "n1", 1);
+        run.operation(100, "n1", "write", 7);
+        run.applies(102, "n1", 1, 7);
+        run.strike(120, "power", "one", "n3");
+        if (logsVotes) {
+            run.log(900, "n3", "n3 votes for n2 in term 2");
+        }
+        run.leads(1000, "n2", 2);
+        for (int at = 3000; at < 3600; at += 100) {
+            run.strike(at, "pause", "one", "n2");
+        }
+        run.operation(4000, "n2", "write", 8);
+        run.applies(4002, "n2", 1, 8);
+
+        assertShows(
+                "commit",
+                "n2 was elected in term 2 at 1.000 s, and wrote another entry at index 1 than n1 in term 1.",
+                logsVotes ? "It had the vote of n3." : "the likely voter is n3.",
+                "Before that, at 0.120 s, n3 lost",
+                "At 0.120 s n3 lost",
+                "n3 at the election of n2");
+        if (logsVotes) {
+            assertShows("commit", "0.900 s n3 > n3 votes for n2 in term 2");
+        }
+    }
+
     @Test
     void divergedLogsNameTheirLeadersAndTheMessagesWithTheEntries() throws IOException {
         run.leads(10, "n1", 1);
