@@ -1,5 +1,7 @@
 package dev.ordeal.results.report.requests;
 
+import dev.ordeal.checker.history.Operation;
+import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.trace.Span;
@@ -26,7 +28,7 @@ final class CallWeights {
         FRAME,
         WRITE,
         READ,
-        /// The commands of a job queue, repeated reads and writes, and requests that a proxy passes on.
+        /// The commands of a job queue, repeated reads and writes, heartbeats, and requests that a proxy passes on.
         BOOKKEEPING
     }
 
@@ -126,7 +128,7 @@ final class CallWeights {
         if (conflicting.contains(call)) {
             return Weight.TOUCH;
         }
-        if (damage.writes().contains(call)) {
+        if (damage.writes().contains(call) || isHeartbeat(call)) {
             return Weight.BOOKKEEPING;
         }
         if (call.isToDisk()) {
@@ -161,6 +163,19 @@ final class CallWeights {
             return matters ? Weight.FRAME : Weight.WRITE;
         }
         return call.is(exchange -> !exchange.isWrite()) ? Weight.READ : Weight.WRITE;
+    }
+
+    /// Whether one replica sent this to another during an operation, without that operation's key or values.
+    private boolean isHeartbeat(ServiceCall call) {
+        if (call.operation() < 0
+                || !ServiceCalls.isReplica(call.from())
+                || !ServiceCalls.isReplica(call.to())) {
+            return false;
+        }
+        Operation operation = trail.run().history().operation(call.operation());
+        return operation.key() != null
+                && !Mentions.hasWord(call.text(), operation.key())
+                && !Mentions.identifies(call.text(), operation);
     }
 
     /// A retry may have another id, so only its name counts.

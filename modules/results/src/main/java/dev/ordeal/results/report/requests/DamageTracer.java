@@ -289,7 +289,26 @@ public final class DamageTracer {
                         .limit(MAX_OPERATIONS)
                         .toList();
         return Optional.of(
-                touching(withInterruptedSave(withOverlapping(operations)), false, List.of()));
+                touching(
+                        withInterruptedSave(withOverlapping(withGuiltyCall(operations))),
+                        false,
+                        List.of()));
+    }
+
+    /// Makes room for the operation whose response completed the evidence, such as a stale read. It comes last, so the limit on the
+    /// operations would leave out just this one.
+    private List<Operation> withGuiltyCall(List<Operation> operations) {
+        return violation.operations.stream()
+                .filter(operation -> operation.outcome() == Outcome.OK)
+                .max(Comparator.comparingLong(Operation::returnedNanos))
+                .filter(guilty -> !isFinalRead(guilty) && !operations.contains(guilty))
+                .filter(guilty -> callsOf(guilty).findAny().isPresent())
+                .map(guilty ->
+                        Stream.concat(
+                                        operations.stream().limit(MAX_OPERATIONS - 1),
+                                        Stream.of(guilty))
+                                .toList())
+                .orElse(operations);
     }
 
     /// The sentence about a lost row also quotes the rows that are there. Their operations matter only if they may have run meanwhile.

@@ -148,7 +148,11 @@ public final class ServiceCalls {
 
     /// Replicas repeat and reorder their messages by design.
     static boolean isService(RunData run, String machine) {
-        return run.messages().nodes().contains(machine) && !REPLICA.matcher(machine).matches();
+        return run.messages().nodes().contains(machine) && !isReplica(machine);
+    }
+
+    static boolean isReplica(String machine) {
+        return REPLICA.matcher(machine).matches();
     }
 
     /// Negative unless exactly one operation fits.
