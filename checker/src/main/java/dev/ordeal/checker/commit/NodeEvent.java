@@ -112,7 +112,7 @@ public sealed interface NodeEvent {
         }
 
         /// The members whose votes count.
-        List<String> voters() {
+        public List<String> voters() {
             String voters = members.split(", learning ", -1)[0];
             return voters.isEmpty() ? List.of() : List.of(voters.split(" ", -1));
         }

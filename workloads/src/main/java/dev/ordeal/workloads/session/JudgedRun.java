@@ -416,7 +416,7 @@ public record JudgedRun(
 
     /// The same for a history that was read from this file or folder, which its page names.
     public static JudgedRun historyIn(
-            Path source,
+            HistorySource source,
             History history,
             List<String> checks,
             @Nullable Path page,
@@ -445,7 +445,7 @@ public record JudgedRun(
 
     /// As [#historyIn], for a row of a table: its text is only the sentence of the verdict.
     public static JudgedRun historyInOneLine(
-            Path source,
+            HistorySource source,
             History history,
             List<String> checks,
             @Nullable Path page,
@@ -470,7 +470,7 @@ public record JudgedRun(
             Judge judge,
             Bounds bounds,
             BiFunction<History, Judgement, String> report,
-            @Nullable Path source) {
+            @Nullable HistorySource source) {
         RunRecord run =
                 new RunRecord(
                         history,
@@ -490,10 +490,15 @@ public record JudgedRun(
             Judgement judgement,
             @Nullable Path page,
             BiFunction<History, Judgement, String> report,
-            @Nullable Path source) {
+            @Nullable HistorySource source) {
         Thread.interrupted();
         if (page != null) {
-            Folders.write(page, HtmlReport.ofHistory(source, history, judgement));
+            Folders.write(
+                    page,
+                    source == null
+                            ? HtmlReport.ofHistory(null, history, judgement, Guidance.NONE)
+                            : HtmlReport.ofHistory(
+                                    source.path(), history, judgement, source.guide(judgement)));
         }
 
         String text = report.apply(history, judgement);

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.session;
 
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.Verdict;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.TriageNotes;
@@ -10,10 +11,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /// Makes the commands that continue the work on a recorded run or a search.
 public final class NextSteps {
     private static final String TO_REPEAT = "to repeat it";
+    private static final Pattern PACE = Pattern.compile(" --pace[ =]('[^']*'|\\S+)");
 
     private NextSteps() {}
 
@@ -36,11 +40,22 @@ public final class NextSteps {
         return new NextStep("to keep it as a regression test", Program.command("keep", run.path()));
     }
 
-    /// Lists the steps for the reports of a run. One without a violation can only be repeated.
+    /// Lists the steps for the reports of a run. One without a violation can only be run again.
     static List<NextStep> listFor(RunDirectory run, Judgement judgement) {
         return judgement.violated().isEmpty() || !Files.exists(run.plan())
-                ? List.of(new NextStep(TO_REPEAT, run.facts().command()))
+                ? List.of(runAgain(run.facts().command(), judgement))
                 : listForViolation(run);
+    }
+
+    /// Returns the command of a run, but without its `--pace` if the verdict says that this has kept it from being decided.
+    static NextStep runAgain(String command, Judgement judgement) {
+        Matcher pace = PACE.matcher(command);
+        boolean isPaceToBlame =
+                judgement.verdict() instanceof Verdict.Undecided undecided
+                        && undecided.sentence().contains("leave out --pace");
+        return isPaceToBlame && pace.find()
+                ? new NextStep("to run it without --pace", pace.replaceFirst(""))
+                : new NextStep(TO_REPEAT, command);
     }
 
     /// Lists the steps for a violated run that has a plan. Their paths are relative if the run is below the working directory,

@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -63,6 +65,9 @@ import picocli.CommandLine.Parameters;
             "  ordeal check results/latest"
         })
 public final class CheckCommand extends OrdealCommand {
+    private static final Set<String> OUTPUT_OPTIONS =
+            Set.of("--json", "--html", "--graph", "--junit", "--results", "--shard", "--master");
+
     @Parameters(
             paramLabel = "PATH",
             arity = "1..*",
@@ -130,6 +135,8 @@ public final class CheckCommand extends OrdealCommand {
 
     @Mixin private MasterOption master = new MasterOption();
 
+    private Map<String, List<String>> judgingOptions = Map.of();
+
     static final class Engines extends Choices {
         Engines() {
             super(() -> joined(List.of(Linearizability.AUTO), Linearizability.engines()));
@@ -148,6 +155,7 @@ public final class CheckCommand extends OrdealCommand {
         if (paths.size() == 1 && RunPath.isRun(paths.getFirst())) {
             plugins.loadThoseOf(paths.getFirst());
         }
+        judgingOptions = listJudgingOptions();
         new Engines().require("engine", engine);
         files.validate();
         paths.forEach(files::requireSearchable);
@@ -187,6 +195,21 @@ public final class CheckCommand extends OrdealCommand {
         }
     }
 
+    /// Lists the options that the user has given, except those that only say where the work is done or where its results go.
+    private Map<String, List<String>> listJudgingOptions() {
+        Map<String, List<String>> options = new LinkedHashMap<>();
+        for (OptionSpec option : commandLine().getParseResult().matchedOptions()) {
+            if (!OUTPUT_OPTIONS.contains(option.longestName())) {
+                options.put(
+                        option.longestName(),
+                        option.arity().max() == 0
+                                ? List.of()
+                                : List.copyOf(option.originalStringValues()));
+            }
+        }
+        return options;
+    }
+
     private boolean isDivided() {
         return shard.isGiven() || master.isGiven();
     }
@@ -195,7 +218,14 @@ public final class CheckCommand extends OrdealCommand {
     int answer(String check, PrintWriter out, PrintWriter err) {
         InputJudge.Settings settings =
                 new InputJudge.Settings(
-                        check, promise.others(), files, engine, timeLimit, json, junit != null);
+                        check,
+                        promise.others(),
+                        files,
+                        engine,
+                        timeLimit,
+                        json,
+                        junit != null,
+                        judgingOptions);
         InputJudge judge = new InputJudge(settings, Path.of(""), out, err);
         List<Row> rows = new ArrayList<>();
         List<Input> all =

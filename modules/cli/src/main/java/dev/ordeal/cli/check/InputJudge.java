@@ -28,6 +28,7 @@ import dev.ordeal.workloads.campaign.Units;
 import dev.ordeal.workloads.session.EnvironmentFailures;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
+import dev.ordeal.workloads.session.HistorySource;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.StoredSecrets;
 import java.io.IOException;
@@ -49,6 +50,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Judges inputs, and prints results that are JSON or the only one; others are printed as a table later. Any thread may call it.
 record InputJudge(InputJudge.Settings settings, Path folder, PrintWriter out, PrintWriter err) {
+    /// @param options those of the command line that bear on a verdict, for the command on the page of a history
     record Settings(
             String check,
             HistoryChecks others,
@@ -56,7 +58,8 @@ record InputJudge(InputJudge.Settings settings, Path folder, PrintWriter out, Pr
             String engine,
             Duration timeLimit,
             boolean json,
-            boolean junit)
+            boolean junit,
+            Map<String, List<String>> options)
             implements Serializable {}
 
     /// Inputs that a worker judges one after the other. It reads them itself, so they must be at the same place on each machine.
@@ -147,11 +150,12 @@ record InputJudge(InputJudge.Settings settings, Path folder, PrintWriter out, Pr
             Start start = Start.of(settings.check, settings.files.read(file, settings.check));
             History history = start.history();
             List<String> checks = settings.others.select(start.check(), history);
+            HistorySource source = new HistorySource(path, settings.options);
             JudgedRun judged =
                     alone
-                            ? JudgedRun.historyIn(path, history, checks, page, judge, bounds)
+                            ? JudgedRun.historyIn(source, history, checks, page, judge, bounds)
                             : JudgedRun.historyInOneLine(
-                                    path, history, checks, page, judge, bounds);
+                                    source, history, checks, page, judge, bounds);
             Judgement judgement = judged.judgement();
             if (graph != null) {
                 EvidenceGraph.write(graph, history, judgement);

@@ -15,6 +15,23 @@ const address = {
     if (hash !== location.hash.slice(1)) history.replaceState(null, "", hash ? "#" + hash : location.pathname + location.search);
   },
 
+  /** Keeps the present state in the browser's history, so that Back returns to it after the next `write`. */
+  remember() {
+    history.pushState(null, "", location.href);
+  },
+
+  /**
+   * Scrolls to a part of the page and gives it the focus, so that the next Tab goes on from there.
+   *
+   * @param {HTMLElement} part
+   * @param {ScrollLogicalPosition} [block] where in the window it comes to stand
+   */
+  jumpTo(part, block = "start") {
+    part.tabIndex = -1;
+    part.focus({ preventScroll: true });
+    part.scrollIntoView({ block });
+  },
+
   /**
    * Calls `restore` whenever the reader goes to a state. A link to a part of the page only scrolls there, so that the state stays.
    *
@@ -28,9 +45,7 @@ const address = {
       const part = document.getElementById(hash.slice(1));
       if (part) {
         event.preventDefault();
-        part.tabIndex = -1;
-        part.focus({ preventScroll: true });
-        part.scrollIntoView();
+        address.jumpTo(part);
       } else if (hash === location.hash) {
         restore();
       }

@@ -2,7 +2,7 @@
 "use strict";
 /**
  * Makes the test of a search box. A text matches if it has each word of the query as a whole word, so `k1` does not find `k10`.
- * A number that follows its noun, as in `seed 5`, must follow it in the text too.
+ * The last word may be unfinished, unless it ends with a digit. A number that follows its noun, as in `seed 5`, must follow it in the text too.
  *
  * @param {string} query
  * @returns {(text: string) => boolean}
@@ -10,9 +10,10 @@
 function matchWords(query) {
   const LETTER = "[\\p{L}\\p{N}_]";
   const words = query.match(/\b(?:seed|process|client|strike|term) -?\d+(?!\S)|\S+/gi) || [];
-  const patterns = words.map((word) => {
+  const patterns = words.map((word, place) => {
     const before = new RegExp("^" + LETTER, "u").test(word) ? `(?<!${LETTER})` : "";
-    const after = new RegExp(LETTER + "$", "u").test(word) ? `(?!${LETTER})` : "";
+    const mayGoOn = place === words.length - 1 && !/\d$/.test(word);
+    const after = !mayGoOn && new RegExp(LETTER + "$", "u").test(word) ? `(?!${LETTER})` : "";
     return new RegExp(before + word.replace(/[\\^$.*+?()[\]{}|/]/g, "\\$&") + after, "iu");
   });
   return (text) => patterns.every((pattern) => pattern.test(text));

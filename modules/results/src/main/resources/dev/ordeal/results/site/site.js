@@ -74,7 +74,10 @@
   }
   form.addEventListener("submit", (event) => event.preventDefault());
   const clear = el("button", { type: "button" }, "Show all");
-  clear.addEventListener("click", () => choose(Object.fromEntries(FILTERS.map((filter) => [filter.name, ""]))));
+  clear.addEventListener("click", () => {
+    choose(Object.fromEntries(FILTERS.map((filter) => [filter.name, ""])));
+    address.jumpTo(matched, "nearest");
+  });
   const matched = el("p", { class: "matched", role: "status" });
   form.append(clear, matched);
 
@@ -107,7 +110,12 @@
   });
   const body = el("tbody");
   const more = el("button", { type: "button" });
-  more.addEventListener("click", () => { shown *= 4; change(); });
+  more.addEventListener("click", () => {
+    const listed = body.children.length;
+    shown *= 4;
+    change();
+    address.jumpTo(body.children[listed], "nearest");
+  });
   byId("runs").querySelector(".body").append(el("div", { class: "scroll" }, el("table", { class: "runs" }, el("thead", {}, el("tr", {}, heads)), body)), more);
   function showRuns(found) {
     const { column, down } = order;

@@ -33,6 +33,7 @@ public final class LoggedRun {
 
     public final RunDirectory directory;
     private final Map<Long, String> history = new TreeMap<>();
+    private long endMillis = 5_000;
 
     public LoggedRun(Path folder) throws IOException {
         directory = new RunDirectory(folder);
@@ -122,9 +123,15 @@ public final class LoggedRun {
                 file, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
+    public LoggedRun endingAt(long at) {
+        history.remove(endMillis);
+        endMillis = at;
+        return this;
+    }
+
     /// Runs one check, and writes the reports.
     public ReportedRun report(String cluster, String check) {
-        nemesis(5_000, "phase", "'phase':'end'");
+        nemesis(endMillis, "phase", "'phase':'end'");
         RunFacts facts =
                 new RunFacts(
                         "register",

@@ -133,7 +133,7 @@ final class TimelinePageIT {
         BrowserTab tab = open(folder, width);
         tab.click("#find");
         tab.type("y unk");
-        assertThat(tab.texts(ROWS)).isEmpty();
+        assertThat(tab.texts(ROWS)).hasSize(2);
         tab.type("nown");
         assertThat(tab.texts(ROWS))
                 .containsExactly(

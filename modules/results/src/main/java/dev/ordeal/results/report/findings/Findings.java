@@ -170,15 +170,22 @@ public final class Findings {
     }
 
     private static String figure(String key, Number number) {
-        String nanos = "Nanos";
+
         String value =
-                key.endsWith(nanos)
+                key.endsWith("Nanos")
                         ? Descriptions.span(number.longValue())
                         : number instanceof Double
                                 ? number.toString()
                                 : Descriptions.count(number.longValue());
-        // `failedCas` becomes `failed cas`.
-        String words = key.replace(nanos, "").replaceAll("([a-z])([A-Z])", "$1 $2");
-        return words.toLowerCase(Locale.ROOT) + " " + value;
+        return toWords(key) + " " + value;
+    }
+
+    /// Turns the name of a figure into words: `failedCas` becomes `failed cas`. Other names, such as `G2-item`, stay as they are.
+    public static String toWords(String name) {
+        return name.matches("[a-z][a-zA-Z0-9]*")
+                ? name.replace("Nanos", "")
+                        .replaceAll("([a-z])([A-Z])", "$1 $2")
+                        .toLowerCase(Locale.ROOT)
+                : name;
     }
 }

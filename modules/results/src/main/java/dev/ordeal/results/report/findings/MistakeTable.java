@@ -31,6 +31,14 @@ public record MistakeTable(List<Row> rows) {
         return new MistakeTable(rows);
     }
 
+    /// Returns a line for each of these mistakes, with its opportunities or the reason why it had none.
+    public static List<String> describe(List<TestedMistake> mistakes) {
+        return mistakes.stream()
+                .map(MistakeTable::toRow)
+                .map(row -> row.mistake + ": " + row.result)
+                .toList();
+    }
+
     private static Row toRow(TestedMistake tested) {
         String mistake = tested.mistake().words();
         long count = tested.opportunities();

@@ -15,7 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-/// The lines below the verdict in the banner of a report, which a reader must know who reads nothing else: the planted bug, what
+/// The lines below the verdict in the banner of a report, which a reader must know who reads nothing else: the planted bug, a longer run than planned, what
 /// disturbed the run, and the bounds of a valid verdict.
 final class BannerRemarks {
     /// The timeline has all disturbances.
@@ -27,6 +27,10 @@ final class BannerRemarks {
         List<String> lines = new ArrayList<>();
         run.facts()
                 .flatMap(RunFacts::describePlantedBug)
+                .map(HtmlPage::escape)
+                .ifPresent(lines::add);
+        run.facts()
+                .flatMap(facts -> RunLength.explain(run.data(), facts))
                 .map(HtmlPage::escape)
                 .ifPresent(lines::add);
         for (Disturbance.Kind kind : Disturbance.Kind.values()) {

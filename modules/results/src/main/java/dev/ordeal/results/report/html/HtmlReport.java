@@ -59,9 +59,10 @@ public final class HtmlReport {
     /// The page of a history without a run.
     ///
     /// @param source the file or folder from which it was read; null if there is none
-    public static String ofHistory(@Nullable Path source, History history, Judgement judgement) {
+    public static String ofHistory(
+            @Nullable Path source, History history, Judgement judgement, Guidance guidance) {
         ReportedRun run = new ReportedRun(null, history, List.of(), judgement);
-        return page(run, TextReport.of(run), Guidance.NONE, new Place(source, "", ""));
+        return page(run, TextReport.of(run), guidance, new Place(source, "", ""));
     }
 
     /// The page for the directory of the run, with links to the files that are there.
@@ -101,7 +102,7 @@ public final class HtmlReport {
         String size = Plural.of(run.history().size(), "operation");
         String heading =
                 run.facts()
-                        .map(facts -> heading(facts, duration(run, facts)))
+                        .map(facts -> heading(facts, RunLength.describe(run.data(), facts)))
                         .orElse("a history of " + size);
         List<String> scripts =
                 Stream.of("operation-store.js", "row-filter.js", "view-address.js", "report.js")
@@ -133,13 +134,6 @@ public final class HtmlReport {
                         "OPERATIONS",
                         content.packed()));
         return HtmlPage.of(resource("report.html"), parts, content.json(), scripts);
-    }
-
-    /// The episodes of an application, and its waits for late work, take longer than its plan says.
-    private static String duration(ReportedRun run, RunFacts facts) {
-        return run.data().isApplication()
-                ? Descriptions.span(run.history().endNanos())
-                : Descriptions.chosen(facts.timeNanos());
     }
 
     public static String heading(RunFacts facts) {

@@ -1,5 +1,7 @@
 package dev.ordeal.results.report.html;
 
+import dev.ordeal.results.report.words.Transaction;
+import dev.ordeal.results.report.findings.AnomalyMeanings;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -243,6 +245,7 @@ final class PageData {
                         && piece.equals(FindingCard.evidence(run))
                         && RowTable.of(piece).isPresent();
         shown.put("sentence", hasTable ? FindingCard.sentence(finding, piece) : piece.sentence());
+        shown.put("meaning", explainKind(piece));
         shown.put("operations", operations);
         // A cycle of transactions has steps, which say nothing without all of its operations.
         shown.put("steps", leftOut == 0 ? piece.steps() : List.of());
@@ -262,6 +265,18 @@ final class PageData {
         shown.put("unknownOutcomes", unknown.stream().map(UnknownOutcome::sentence).toList());
         shown.put("factsLeftOut", Math.max(0, piece.nodeFacts().size() - MAX_FACTS));
         return shown;
+    }
+
+    /// Explains the anomaly, unless the report of a run has a cause that says more. Such a cause knows nothing of transactions.
+    private String explainKind(Evidence piece) {
+        boolean isOfTransactions =
+                piece.operations().stream()
+                        .limit(1)
+                        .map(history::operation)
+                        .anyMatch(operation -> Transaction.of(operation).isPresent());
+        return run.facts().isEmpty() || isOfTransactions
+                ? AnomalyMeanings.explain(piece).orElse("")
+                : "";
     }
 
     private int string(@Nullable String text) {
@@ -291,7 +306,7 @@ final class PageData {
                             lanes.of(history.processId(i)),
                             string(run.data().caller(o.process())),
                             Descriptions.what(o),
-                            history.keyId(i),
+                            encodeKeys(o),
                             string(o.node()),
                             string(Objects.equals(answerer, o.node()) ? null : answerer),
                             OUTCOMES.indexOf(o.outcome()),
@@ -311,6 +326,13 @@ final class PageData {
             nanosBefore = o.invokedNanos();
         }
         json.put("operations", columns);
+    }
+
+    /// Returns the number of an operation's key or, for a transaction, a list with the numbers of its keys among the strings.
+    private Object encodeKeys(Operation operation) {
+        return Transaction.of(operation)
+                .<Object>map(steps -> steps.listKeys().stream().map(this::string).toList())
+                .orElseGet(() -> history.keyId(operation.index()));
     }
 
     private BitSet chosen(Judgement judgement) {

@@ -1,14 +1,14 @@
 package dev.ordeal.results.report.html;
 
+import dev.ordeal.results.report.timeline.Absence;
+import dev.ordeal.checker.Judgement;
 import dev.ordeal.results.report.cause.Explanation;
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.KeyResult;
 import dev.ordeal.checker.events.VersionChange;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.Inevitability;
 import dev.ordeal.results.record.RunFacts;
-import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.ReportSection;
 import dev.ordeal.results.report.ReportedRun;
@@ -40,8 +40,6 @@ import org.jspecify.annotations.Nullable;
 /// The list of the report page's sections, and the data of ours. Their scripts are the resources `sections/NAME.js`.
 final class ReportSections {
     private static final int MAX_KEYS = 300;
-
-    private static final int MAX_DETAILS = 20_000;
 
     /// In the order of the page. Charts over time are together, at the place of the first one.
     private static final List<ReportSection> OURS =
@@ -193,19 +191,22 @@ final class ReportSections {
     }
 
     private static Optional<?> checks(ReportedRun run) {
-        return Optional.of(run.judgement().findings().stream().map(ReportSections::check).toList());
+        return Optional.of(
+                run.judgement().findings().stream()
+                        .map(finding -> check(finding, run.judgement()))
+                        .toList());
     }
 
     /// What the page does not have of a finding for its evidence.
-    private static Map<String, Object> check(Finding finding) {
+    private static Map<String, Object> check(Finding finding, Judgement judgement) {
         double millis = Findings.millis(finding);
-        Map<String, Object> rest = Findings.rest(finding);
+
         Map<String, Object> row = new LinkedHashMap<>();
         row.put("engine", Findings.engine(finding));
         row.put("why", Findings.why(finding));
         row.put("millis", millis < 0 ? null : millis);
         row.put("figures", Findings.figures(finding));
-        row.put("more", rest.isEmpty() ? null : pretty(rest));
+        row.put("details", CheckDetails.of(finding, judgement));
         row.put(
                 "keys",
                 Findings.keys(finding).stream().limit(MAX_KEYS).map(ReportSections::key).toList());
@@ -223,12 +224,6 @@ final class ReportSections {
                 key.time().toMillis() < 1 ? "< 1 ms" : Descriptions.span(key.time().toNanos()));
     }
 
-    private static String pretty(Map<String, Object> details) {
-        String text = StoredJson.JSON.<JsonNode>valueToTree(details).toPrettyString();
-        boolean fits = text.length() <= MAX_DETAILS;
-        return fits ? text : text.substring(0, MAX_DETAILS) + "\n… (verdict.json has all of it)";
-    }
-
     /// The operations are already in the page, because the evidence shows them too.
     private static Optional<?> load(ReportedRun run) {
         return run.data().hasEvents() ? Optional.of("") : Optional.empty();
@@ -238,7 +233,13 @@ final class ReportSections {
         Timeline it = run.data().timeline;
         Map<String, Object> shown =
                 new TreeMap<>(
-                        Map.of("nodes", RoleLanes.of(run.data().lives, it), "phases", it.phases()));
+                        Map.of(
+                                "nodes",
+                                RoleLanes.of(run.data().lives, it),
+                                "phases",
+                                it.phases(),
+                                "absences",
+                                Absence.allOf(run.nodes(), run.data().originNanos, it.endNanos())));
         if (run.data().lives.isEmpty()) {
             List<Timeline.Leader> seen = it.leaders().isEmpty() ? loggedLeaders(run) : it.leaders();
             shown.put("leaders", RoleLanes.ofSightings(seen, it));

@@ -94,8 +94,14 @@ public final class Descriptions {
         return "`" + text.replace('`', '\'') + "`";
     }
 
-    /// `write k1 = v7`, `read k1 → v7`, `cas k1: v7 → v9`.
+    /// Describes an operation with its result: `write k1 = v7`, `read k1 → v7`, `cas k1: v7 → v9`, or the steps of a transaction.
     public static String what(Operation operation) {
+        return Transaction.of(operation)
+                .map(Transaction::describe)
+                .orElseGet(() -> describeCall(operation));
+    }
+
+    private static String describeCall(Operation operation) {
         StringBuilder text = new StringBuilder(operation.f());
         if (operation.argument() instanceof Map<?, ?> fields
                 && fields.containsKey(SerialCheck.ONLY_STEP)) {

@@ -7,7 +7,7 @@
  * @property {number} lane
  * @property {string} process
  * @property {string} what
- * @property {number} key
+ * @property {number | number[]} key its number; a transaction has a list of them
  * @property {string} node the one that was asked; empty if it is unknown
  * @property {string} answerer the node that answered in its place; otherwise empty
  * @property {number} outcome its place in `page.OUTCOMES`
@@ -58,6 +58,19 @@ class OperationStore {
         answerer: strings[column.answerer[i]], error: strings[column.error[i]], place: column.place[i], state: strings[column.state[i]],
       };
     });
+  }
+
+  /** @param {Operation} operation */
+  static isTransaction(operation) {
+    return Array.isArray(operation.key);
+  }
+
+  /**
+   * @param {Operation} operation
+   * @returns {string} `#12`, or `T12` for a transaction, as in the sentences of a verdict
+   */
+  static nameOf(operation) {
+    return (OperationStore.isTransaction(operation) ? "T" : "#") + operation.index;
   }
 
   isComplete() {

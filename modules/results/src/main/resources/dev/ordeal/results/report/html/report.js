@@ -44,12 +44,16 @@ const page = (() => {
 
   // ---------------------------------------------------------------- operations
   const OK = 0, FAILED = 1, UNKNOWN = 2;
-  const OUTCOMES = ["ok", "failed", "unknown"];
+  const { OUTCOMES } = RowFilter;
   const OUTCOME_WORDS = ["ok", "failed: certainly had no effect", "unknown: may have happened, or may yet"];
   const store = new OperationStore(run, run.totals.operations, () => template("all-operations").content.textContent);
   const operations = store.initial;
   const byIndex = new Map(operations.map((o) => [o.index, o]));
-  const filter = new RowFilter(store, (o) => [o.what, o.process, o.node, o.answerer, OUTCOMES[o.outcome], o.error].join(" "));
+  /** For each lane, the name of its client. The lanes of a history without a run are shared by unrelated processes, and have none. */
+  const clients = run.lanes.map((label) => /^client \d+/.exec(label)?.[0]);
+  /** Returns `process 36 (client 21)`, so that a reader finds the lane of an operation. */
+  const describeCaller = (o) => o.process + (clients[o.lane] && clients[o.lane] !== o.process ? ` (${clients[o.lane]})` : "");
+  const filter = new RowFilter(store, (o) => [o.what, describeRoute(o), o.error].join(" "));
 
   const evidence = [];
   for (const finding of run.findings) {
@@ -68,14 +72,17 @@ const page = (() => {
   const core = new Set(evidence.flatMap((e) => e.core));
 
   // ---------------------------------------------------------------- tooltip
+  function describeRoute(o) {
+    return describeCaller(o) + (o.node ? ", through " + o.node : "") + (o.answerer ? ", answered by " + o.answerer : "");
+  }
   function describe(o) {
     return [
       o.what,
-      o.process + (o.node ? ", through " + o.node : "") + (o.answerer ? ", answered by " + o.answerer : ""),
+      describeRoute(o),
       "called " + at(o.invoked) + (o.completed === null ? ", and the record has no end of it" : `, ${o.outcome === UNKNOWN ? "ended" : "answered"} ${at(o.completed)} (${span(o.completed - o.invoked)})`),
       OUTCOME_WORDS[o.outcome] + (o.error ? ": " + o.error : ""),
       o.place ? "in the order of its key it is number " + count(o.place) + "; the state after it: " + o.state : null,
-      "operation #" + o.index + (o.line ? ", called in line " + o.line + " of the history" : ""),
+      "operation " + OperationStore.nameOf(o) + (o.line ? ", called in line " + o.line + " of the history" : ""),
     ];
   }
 
@@ -169,6 +176,15 @@ const page = (() => {
     filter.onlyEvidence = false;
     showTime(from === begin ? from : Math.round(from / step) * step, to === end ? to : Math.round(to / step) * step);
   }
+  /** The same for a time that the reader has pointed at, from which Back leads to the view before. */
+  function zoomTo(from, to) {
+    address.remember();
+    setView(from, to);
+  }
+  function zoomToEvidence(one) {
+    const pad = Math.max((one.to - one.from) * 0.3, end * 0.001);
+    zoomTo(one.from - pad, one.to + pad);
+  }
   function showTime(from, to, operation = null) {
     choice.operation = operation;
     const least = Math.min(end, Math.max(unit[1] === 1 ? 4 : 1000, end / 5e6));
@@ -236,7 +252,7 @@ const page = (() => {
       const dragged = mark !== null;
       start = null;
       if (mark) { mark.remove(); mark = null; }
-      if (dragged) setView(a, b);
+      if (dragged) zoomTo(a, b);
       else stage.dispatchEvent(new MouseEvent("pick", event));
     });
     stage.addEventListener("dblclick", () => setView(begin, end));
@@ -280,13 +296,16 @@ const page = (() => {
   // ---------------------------------------------------------------- toolbar and minimap
   function showSearchBox() {
     const box = /** @type {HTMLInputElement} */ (byId("find"));
-    box.addEventListener("input", () => {
-      filter.text = box.value;
+    const search = (text) => {
+      filter.text = text;
       filter.onlyEvidence = false;
       showTime(view.from, view.to);
-    });
+    };
+    box.addEventListener("input", () => search(box.value));
     addEventListener("keydown", (event) => {
-      if (event.key === "Escape") setView(begin, end);
+      if (event.key === "Escape") {
+        if (event.target === box) search(""); else setView(begin, end);
+      }
       if (event.key === "Enter" && event.target === box && filter.findOperations().length === 1) location.hash = "operation-" + filter.findOperations()[0].index;
       if (event.key === "/" && event.target !== box && !event.ctrlKey && !event.metaKey) {
         event.preventDefault();
@@ -307,7 +326,7 @@ const page = (() => {
     button("Whole run", () => setView(begin, end));
     const seen = evidence.filter((e) => e.from !== null && e.finding.state === "violated");
     for (const one of seen.slice(0, 4)) {
-      button(seen.length > 1 ? "Evidence " + one.number : "The evidence", () => { const pad = Math.max((one.to - one.from) * 0.3, end * 0.001); setView(one.from - pad, one.to + pad); });
+      button(seen.length > 1 ? "Evidence " + one.number : "The evidence", () => zoomToEvidence(one));
     }
     button("+", () => zoom(0.5), "Zoom in");
     button("−", () => zoom(2), "Zoom out");
@@ -408,7 +427,7 @@ const page = (() => {
   const page = {
     run, el, svg, color, widthOf, fit, count, plural, clip, begin, end, unit, at, span, ticks, OK, FAILED, UNKNOWN, OUTCOMES, operations, evidence, incidents,
     core, showTip, hideTip, withTip, describe, fresh, hatch, sample, sampleBar, outcomeBar, kindOf, badge, pairs, table, pictures,
-    view, choice, choose, redraws, setView, drawView, scale, strikeWords, strikeTip, violations, axis, timePanel, chart, section,
+    view, choice, choose, redraws, setView, zoomTo, zoomToEvidence, describeCaller, drawView, scale, strikeWords, strikeTip, violations, axis, timePanel, chart, section,
     drawSections, store, filter, opening, overlapsView, changeView, timeAround, linkToStrike,
   };
   return page;

@@ -35,7 +35,7 @@ class ViewAddress {
   write() {
     const { view, choice: { operation }, filter } = this.page;
     const filters = {
-      find: filter.text.trim(), service: filter.service, evidence: filter.onlyEvidence ? "only" : "",
+      find: filter.text.trim(), service: filter.service, outcome: filter.outcome, evidence: filter.onlyEvidence ? "only" : "",
       kinds: String(filter.kinds) === String(RowFilter.DEFAULT_KINDS) ? "" : String(filter.kinds) || "none",
     };
     const place = operation ? { operation: String(operation.index) } : { from: String(view.from / this.unit), to: String(view.to / this.unit) };
@@ -49,8 +49,9 @@ class ViewAddress {
     const [from, to] = ["from", "to"].map((name) => Math.round(parseFloat(state.get(name) ?? "") * this.unit));
     filter.text = state.get("find") ?? "";
     filter.service = state.get("service") ?? "";
+    filter.outcome = RowFilter.OUTCOMES.find((outcome) => outcome === state.get("outcome")) ?? "";
     filter.kinds = state.get("kinds")?.split(",").filter((kind) => kind in RowFilter.KINDS) ?? RowFilter.DEFAULT_KINDS;
-    if (index === undefined && !["from", "find", "service", "kinds"].some((name) => state.has(name))) {
+    if (index === undefined && !["from", "find", "service", "outcome", "kinds"].some((name) => state.has(name))) {
       page.showOpeningView();
       return;
     }
@@ -64,6 +65,7 @@ class ViewAddress {
       if (index !== undefined) filter.text = "#" + index;
       page.showTime(from < to ? from : 0, from < to ? to : Infinity);
     }
-    document.getElementById(from < to ? "timeline" : "trace")?.scrollIntoView();
+    const part = document.getElementById(from < to ? "timeline" : "trace");
+    if (part) address.jumpTo(part);
   }
 }

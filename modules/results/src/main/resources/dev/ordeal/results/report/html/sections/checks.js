@@ -14,8 +14,9 @@
     body.append(el("details", { open: f.keys.some((k) => k[1] === "undecided") }, el("summary", {}, f.check + ", key by key" + (f.keysLeftOut ? `: ${f.keys.length} of ${page.count(f.keys.length + f.keysLeftOut)}` : "")),
       table(null, ["Key", "Verdict", "Operations", "Decided by", "Why this engine", "Took"], f.keys.map((k) => [el("b", {}, k[0]), badge(k[1]), ...k.slice(2)]), ["", "", "number", "", "", "number"])));
   }
-  const more = data.filter((f) => f.more);
-  if (more.length) {
-    body.append(el("details", {}, el("summary", {}, "All details of the checks"), more.map((f) => [el("h3", {}, f.check), el("pre", {}, f.more)])));
+  const detailed = data.filter((f) => f.details.length);
+  if (detailed.length) {
+    const toPair = ({ name, lines }) => [name, lines.map((line) => el("div", {}, line))];
+    body.append(el("details", { class: "figures" }, el("summary", {}, "All details of the checks"), detailed.map((f) => [el("h3", {}, f.check), page.pairs(f.details.map(toPair))])));
   }
 }

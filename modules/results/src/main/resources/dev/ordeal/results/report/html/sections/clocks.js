@@ -5,6 +5,17 @@
   const greatest = Math.max(1, ...offsets.map((offset) => Math.abs(offset.lastNanos)));
   // On a linear scale, a jump by minutes would flatten a freeze of a second to nothing.
   const heightOf = (nanos) => Math.sign(nanos) * Math.log1p(Math.abs(nanos) / MILLISECOND) / Math.log1p(greatest / MILLISECOND);
+  /** Gives the visible offsets of one node a label as far as there is room, the largest first. */
+  function placeLabels(ofNode, x) {
+    const labels = new Map();
+    const visible = ofNode.filter((each) => x(each.toNanos) >= x.left && x(each.fromNanos) <= x.right);
+    for (const offset of visible.sort((a, b) => Math.abs(b.lastNanos) - Math.abs(a.lastNanos)).slice(0, MAX_LABELS)) {
+      const text = (offset.lastNanos < 0 ? "−" : "+") + span(Math.abs(offset.lastNanos)), width = widthOf(text, 11.5);
+      const right = Math.max(x.left + width, Math.min(x.right, x(offset.toNanos))), left = right - width;
+      if ([...labels.values()].every((other) => other.right + 6 < left || right + 6 < other.left)) labels.set(offset, { text, left, right });
+    }
+    return labels;
+  }
   redraws.push(() => {
     const width = stage.clientWidth || 1000, x = scale(width), bottom = TOP + nodes.length * ROW, clipId = fresh("clip");
     const plot = svg("g", { "clip-path": "url(#" + clipId + ")" });
@@ -14,17 +25,13 @@
       const zero = TOP + (row + 0.5) * ROW, y = (nanos) => zero - heightOf(nanos) * (ROW / 2 - 2);
       picture.append(svg("text", { x: x.left - 10, y: zero + 4, "text-anchor": "end", "font-size": 12.5, "font-weight": 650 }, node));
       plot.append(svg("line", { x1: x.left, x2: x.right, y1: zero, y2: zero, stroke: color("line") }));
-      let labelEnd = -Infinity;
       const ofNode = offsets.filter((each) => each.node === node);
-      const hasRoomForLabels = ofNode.filter((each) => x(each.toNanos) >= x.left && x(each.fromNanos) <= x.right).length <= MAX_LABELS;
+      const labels = placeLabels(ofNode, x);
       for (const offset of ofNode) {
         const left = x(offset.fromNanos), right = x(offset.toNanos), isBehind = offset.lastNanos < 0;
-        const label = (isBehind ? "−" : "+") + span(Math.abs(offset.lastNanos));
         const shape = svg("g", {}, svg("path", { d: `M${left},${zero} V${y(offset.firstNanos)} L${right},${y(offset.lastNanos)} V${zero}`, fill: color("other"), "fill-opacity": offset.isConfirmed ? 0.25 : 0, "stroke-dasharray": offset.isConfirmed ? "none" : "4 3", stroke: color("other"), "stroke-width": 1.5 }));
-        if (hasRoomForLabels && right - widthOf(label, 11.5) > labelEnd) {
-          shape.append(svg("text", { class: "small", x: right, y: zero + (isBehind ? -4 : 13), "text-anchor": "end" }, label));
-          labelEnd = right + 6;
-        }
+        const label = labels.get(offset);
+        if (label) shape.append(svg("text", { class: "small", x: label.right, y: zero + (isBehind ? -4 : 13), "text-anchor": "end" }, label.text));
         plot.append(withTip(shape, [node + ": " + offset.sentence + (offset.isConfirmed ? "" : " (not confirmed by a probe)"), at(offset.fromNanos) + " to " + at(offset.toNanos)]));
       }
     });

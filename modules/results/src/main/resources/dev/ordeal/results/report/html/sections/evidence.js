@@ -1,9 +1,10 @@
 (body, data, page) => {
   const {
-    run, el, svg, color, widthOf, fit, count, plural, end, unit, at, span, OK, FAILED, UNKNOWN, OUTCOMES, operations, evidence, withTip, describe,
-    sample, sampleBar, outcomeBar, kindOf, badge, table, pictures, setView, strikeWords, strikeTip,
+    run, el, svg, color, widthOf, fit, count, plural, unit, at, span, OK, FAILED, UNKNOWN, OUTCOMES, operations, evidence, withTip, describe,
+    sample, sampleBar, outcomeBar, kindOf, badge, table, pictures, describeCaller, strikeWords, strikeTip,
   } = page;
   const MAX_AROUND = 400;
+  const { isTransaction, nameOf } = OperationStore;
   const cases = data.map((i) => run.findings[i]);
   if (!cases.some((f) => f.state === "violated")) body.parentElement.querySelector("h2").textContent = "How far the checker got";
   for (const finding of cases) {
@@ -19,11 +20,14 @@
       const bare = !one.core.length && !one.facts.length;
       const sentence = said && !bare ? null : el("p", { class: "sentence" }, one.sentence);
       const block = el("div", { class: "case" }, heading, sentence);
+      if (one.meaning && one === finding.evidence.find((other) => other.kind === one.kind)) block.append(el("p", { class: "meaning" }, one.meaning));
       if (!first && !folds.has(one.title)) folds.set(one.title, body.appendChild(fold(finding, one.title)));
       (first ? body : folds.get(one.title)).append(block);
       if (bare && finding.state === "violated" && !one.rule) block.append(el("p", { class: "hint" }, "This check names no operations, so there is no picture. A check of your own can name them: see docs/reference/your-checks.md."));
       if (one.steps.length) block.append(cycle(one));
-      if (one.core.length) block.append(picture(one), operationsInvolved(one));
+      if (one.core.length) block.append(picture(one));
+      // A cycle has already listed its transactions.
+      if (one.core.length && !one.steps.length) block.append(operationsInvolved(one));
       if (one.operationsLeftOut) block.append(el("p", { class: "hint" }, "and " + plural(one.operationsLeftOut, "operation") + " more, all in verdict.json"));
       if (one.writers.length) block.append(el("h4", {}, "Who wrote what they read"), el("ul", { class: "reasons" }, one.writers.map((w) => el("li", {}, w))));
       const logged = one.facts.filter((f) => f.incarnation < 0);
@@ -63,9 +67,18 @@
     return el("figure", { class: "cycle" }, el("ol", {}, members.map((o, i) => {
       const last = i === members.length - 1;
       return el("li", {},
-        el("div", { class: "transaction" }, el("b", {}, "T" + one.operations[i]), o ? " " + o.what : "", o ? el("span", { class: "muted" }, " " + o.process) : null),
+        el("div", { class: "transaction" }, el("b", {}, "T" + one.operations[i]), o ? [" " + o.what, el("div", { class: "hint" }, describeCall(o, digitsFor(one)), " · ", linkTo(o))] : null),
         el("div", { class: "step" }, el("span", { class: "arrow", "aria-hidden": "true" }, last ? "↺" : "↓"), el("span", {}, one.steps[i] + (last ? ": so it comes before T" + one.operations[0] + " again" : ""))));
     })), el("figcaption", {}, "Each must come before the next, and the last before the first, so no order exists."));
+  }
+
+  function describeCall(o, digits) {
+    const end = o.completed === null ? "" : " to " + at(o.completed, digits);
+    return `${describeCaller(o)}${o.node ? ", through " + o.node : ""} · ${at(o.invoked, digits)}${end} · ${OUTCOMES[o.outcome]}${o.error ? ": " + o.error : ""}`;
+  }
+
+  function linkTo(o) {
+    return [el("a", { href: "#operation-" + o.index }, "operation " + nameOf(o)), o.line ? ", line " + o.line : ""];
   }
 
   function operationsInvolved(one) {
@@ -73,9 +86,9 @@
     return table("The operations involved, in the order they were called. The numbers are those in the picture.",
       ["No.", "Operation", "Called by", ...(nodes ? ["Through"] : []), "Called", "Ended", "Outcome", "In the history"],
       one.core.slice().sort((a, b) => a.invoked - b.invoked).map((o, i) => [
-        String(i + 1), el("b", { style: "display:inline-block;min-width:11em" }, o.what), o.process, ...(nodes ? [(o.node || "–") + (o.answerer ? ", answered by " + o.answerer : "")] : []), at(o.invoked, digitsFor(one)),
+        String(i + 1), el("b", { style: "display:inline-block;min-width:11em" }, o.what), describeCaller(o), ...(nodes ? [(o.node || "–") + (o.answerer ? ", answered by " + o.answerer : "")] : []), at(o.invoked, digitsFor(one)),
         o.completed === null ? "not in the record" : at(o.completed, digitsFor(one)) + " (" + span(o.completed - o.invoked) + ")",
-        OUTCOMES[o.outcome] + (o.error ? ": " + o.error : ""), [el("a", { href: "#operation-" + o.index }, "operation #" + o.index), o.line ? ", line " + o.line : ""]]),
+        OUTCOMES[o.outcome] + (o.error ? ": " + o.error : ""), linkTo(o)]),
       ["", "", "", ...(nodes ? [""] : []), "time", "time", "", ""]);
   }
 
@@ -94,8 +107,10 @@
 
   function picture(one) {
     const ordered = one.core.slice().sort((a, b) => a.invoked - b.invoked);
-    const keys = new Set(ordered.map((o) => o.key));
-    const around = operations.filter((o) => !one.core.includes(o) && keys.has(o.key) && o.invoked <= one.to && (o.ended === null ? o.invoked >= one.from - (one.to - one.from) : o.ended >= one.from));
+    const keys = new Set(ordered.flatMap((o) => o.key));
+    // The keys of transactions and those of other operations are numbered separately.
+    const sharesKey = (o) => isTransaction(o) === isTransaction(ordered[0]) && [o.key].flat().some((key) => keys.has(key));
+    const around = operations.filter((o) => !one.core.includes(o) && o.invoked <= one.to && (o.ended === null ? o.invoked >= one.from - (one.to - one.from) : o.ended >= one.from) && sharesKey(o));
     const figure = el("figure", {});
     const stage = el("div", { class: "scroll" });
     const caption = el("figcaption", {},
@@ -110,14 +125,13 @@
       const box = el("input", { type: "checkbox" });
       box.checked = withOthers;
       box.addEventListener("change", () => { withOthers = box.checked; draw(); });
-      caption.append(el("label", {}, box, " other operations on the same key meanwhile (" + countAround(around) + ")"));
+      caption.append(el("label", {}, box, ` other ${isTransaction(ordered[0]) ? "transactions on these keys" : "operations on the same key"} meanwhile (${countAround(around)})`));
     }
     if (run.operations.index.length) {
       const show = el("button", { type: "button" }, "Show in the run");
       show.addEventListener("click", () => {
-        const pad = Math.max((one.to - one.from) * 0.3, end * 0.001);
-        setView(one.from - pad, one.to + pad);
-        document.getElementById("operations").scrollIntoView({ block: "center" });
+        page.zoomToEvidence(one);
+        address.jumpTo(document.getElementById("operations"), "center");
       });
       caption.append(show);
     }
@@ -132,6 +146,11 @@
   /** Of a long history, the page opens with only the operations near the evidence. */
   function countAround(around) {
     return (around.length > MAX_AROUND ? MAX_AROUND + " of " : "") + (run.density ? "at least " : "") + count(around.length);
+  }
+
+  /** A transaction is too long for its bar, and is written out above or below the picture. */
+  function labelOf(o) {
+    return isTransaction(o) ? nameOf(o) : o.what;
   }
 
   /** Shortens an operation in its middle, because its result is what proves something. */
@@ -177,7 +196,7 @@
     const rows = new Map();
     ordered.forEach((o, i) => {
       const start = x(o.invoked), stop = o.ended === null ? right : x(o.ended);
-      const label = fitKeepingEnd(o.what, right - left - 24), length = 26 + widthOf(label, 13, 600);
+      const label = fitKeepingEnd(labelOf(o), right - left - 24), length = 26 + widthOf(label, 13, 600);
       const labelX = Math.max(left - 2, Math.min(start, right + 14 - length));
       if (!rows.has(o.process)) rows.set(o.process, []);
       const lane = rows.get(o.process);
@@ -204,7 +223,7 @@
         const start = x(o.invoked), stop = o.ended === null ? right : x(o.ended);
         const group = svg("g", { opacity: 0.65 });
         outcomeBar(group, o.outcome, start, center - 3, Math.max(5, stop - start), 6);
-        if (stop - start > widthOf(o.what, 11.5) + 8) group.append(svg("text", { class: "small", x: start + 4, y: center - 6 }, o.what));
+        if (stop - start > widthOf(labelOf(o), 11.5) + 8) group.append(svg("text", { class: "small", x: start + 4, y: center - 6 }, labelOf(o)));
         body.append(withTip(group, describe(o)));
       }
     }

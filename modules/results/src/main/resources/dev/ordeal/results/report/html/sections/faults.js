@@ -9,11 +9,13 @@
   const box = (paint) => (s) => s.append(svg("rect", { x: 1, y: 1, width: 24, height: 10, rx: 2, ...paint() }));
   const deposedPaint = () => ({ fill: color("leader"), "fill-opacity": 0.15, stroke: color("leader"), "stroke-dasharray": "3 2" });
   const stoppingPaint = () => ({ fill: color("kill"), "fill-opacity": 0.12, stroke: color("kill"), "stroke-dasharray": "2 2" });
+  const absentPaint = () => ({ fill: color("muted"), "fill-opacity": 0.1, stroke: color("muted"), "stroke-dasharray": "1 3" });
   const roleSamples = [
     [box(() => ({ fill: color("leader") })), "leader, with its term"],
     hasRole("deposed leader") && [box(deposedPaint), "deposed leader"],
     [(s) => s.append(svg("rect", { x: 1, y: 3, width: 24, height: 6, fill: hatch(s, color("candidate")), stroke: color("candidate") })), "candidate"],
     [(s) => s.append(svg("line", { x1: 1, x2: 25, y1: 6, y2: 6, stroke: color("follower"), "stroke-width": 2 })), "follower"],
+    data.absences.length && [box(absentPaint), "no voter: removed, or a learner"],
     data.nodes.some((node) => node.pauses.length) && [box(() => ({ fill: color("ink") })), "paused"],
     hasRole("being stopped") && [box(stoppingPaint), "being stopped"],
     [(s) => s.append(svg("path", { d: "M9 2l8 8M17 2l-8 8", stroke: color("kill"), "stroke-width": 2 })), "not running"],
@@ -26,7 +28,7 @@
   // The stage captures the pointer, so its events do not name the strike.
   stage.addEventListener("pick", (event) => {
     const time = document.elementFromPoint(event.clientX, event.clientY)?.closest("[data-time]")?.getAttribute("data-time");
-    if (time) page.setView(...time.split(",").map(Number));
+    if (time) page.zoomTo(...time.split(",").map(Number));
   });
   const zoomsTo = (period) => ({ class: "zooms", "data-time": String(page.timeAround(period)) });
   const strikeList = body.appendChild(el("p", { class: "hint strikes" }));
@@ -80,11 +82,12 @@
         const a = Math.max(x.left - 4, x(s.from)), b = Math.min(x.right + 4, x(s.to)), w = Math.max(3, b - a), top = y + row * 24, ink = color(kindOf(s.fault));
         const group = svg("g", zoomsTo(s), svg("rect", { x: a, y: top, width: w, height: 20, rx: 3, fill: s.effective === true ? ink : "transparent", "fill-opacity": 0.22, stroke: ink, "stroke-dasharray": s.effective === true ? null : "4 3" }));
         const sign = s.skipped ? "skipped" : s.effective === true ? "✓" : s.effective === false ? "no effect" : "?";
-        const words = [s.fault + (s.where ? " (" + s.where + ") " : " ") + sign, s.fault.slice(kind.length + 1) + " " + sign].map((t) => t.trim());
+        const variant = s.fault.slice(kind.length + 1), place = s.where ? " (" + s.where + ") " : " ", withoutPlace = `${s.id}: ${variant} ${sign}`;
+        const words = [s.fault + place + sign, (variant + place + sign).trim(), withoutPlace];
         const fits = words.find((t) => widthOf(t, 12) + 10 < w);
-        // A short bar has only the number of its strike, which the list below explains.
+        // A bar that is too short to name its nodes has the number of its strike, which the list below explains.
         if (fits) group.append(svg("text", { x: a + 6, y: top + 14, "font-size": 12 }, fits));
-        else unnamed.push(s);
+        if (!fits || fits === withoutPlace) unnamed.push(s);
         if (!fits && a + w / 2 - widthOf(String(s.id), 10) / 2 > (labelEnds[row] ?? -Infinity)) {
           group.append(svg("text", { x: a + w / 2, y: top + 14, "font-size": 10, "text-anchor": "middle" }, String(s.id)));
           labelEnds[row] = a + w / 2 + widthOf(String(s.id), 10) / 2 + 2;
@@ -153,9 +156,15 @@
     for (const node of data.nodes) {
       name(node.name, y + 10, true);
       labels.append(svg("line", { x1: x.left, x2: x.right, y1: y + 22, y2: y + 22, stroke: color("grid") }));
-      // A pause hides the role, and the end of the process hides the pause.
+      // A node that is no voter takes itself for a follower or a candidate, so its absence hides these roles. A pause hides all roles, and the
+      // end of the process hides the pause.
       const isDown = (s) => s.role === "being stopped" || s.role === "not running";
-      node.spans.filter((s) => !isDown(s)).forEach((s) => drawState(node, s));
+      const leads = (s) => s.role.endsWith("leader");
+      node.spans.filter((s) => !leads(s) && !isDown(s)).forEach((s) => drawState(node, s));
+      for (const absence of data.absences.filter((each) => each.node === node.name)) {
+        stateBar(absence, absentPaint(), "muted", [absence.status], [node.name + ": " + absence.status, "It is no voter in the configuration of the newest leader."]);
+      }
+      node.spans.filter(leads).forEach((s) => drawState(node, s));
       for (const pause of node.pauses) stateBar(pause, { fill: color("ink"), stroke: color("surface") }, "surface", ["paused", "‖"], [node.name + ": paused", "by strike " + pause.strike]);
       node.spans.filter(isDown).forEach((s) => drawState(node, s));
       y += 23;
@@ -163,7 +172,7 @@
     for (const d of page.incidents) {
       body.append(svg("rect", { x: x(d.from), y: 16, width: Math.max(1, x(d.to) - x(d.from)), height: y - 16, fill: color("undecided"), "fill-opacity": 0.2, "pointer-events": "none" }));
     }
-    strikeList.replaceChildren(...unnamed.sort((a, b) => a.from - b.from).slice(0, MAX_LISTED).map((s) => el("a", { href: page.linkToStrike(s) }, el("b", {}, String(s.id)), " " + s.fault + (s.effective === true ? "" : ` (${s.effect})`))),
+    strikeList.replaceChildren(...unnamed.sort((a, b) => a.from - b.from).slice(0, MAX_LISTED).map((s) => el("a", { href: page.linkToStrike(s) }, el("b", {}, String(s.id)), " " + s.fault + (s.where ? ` (${s.where})` : "") + (s.effective === true ? "" : ": " + s.effect))),
       unnamed.length > MAX_LISTED ? `and ${page.count(unnamed.length - MAX_LISTED)} more: zoom in` : "");
     violations(body, x, y);
     picture.append(svg("defs", {}, svg("clipPath", { id: clipId }, svg("rect", { x: x.left, y: 0, width: x.right - x.left, height: y + 2 }))), labels, body);

@@ -5,6 +5,8 @@
   } = page;
   /** More operations in the view are drawn as shades. */
   const MAX_BARS = 25000;
+  /** The rows of all lanes together, and the pixels from which a bar gets a row of its own. */
+  const MAX_ROWS = 400, MIN_WIDTH = 12;
   if (!run.lanes.length) {
     body.append(el("p", { class: "hint" }, "The history has no operations."));
     return;
@@ -20,9 +22,29 @@
   const canvas = el("canvas", { role: "img", "aria-label": "Operations of each client over time; the text report has counts and latencies" });
   stage.append(canvas);
   const n = run.lanes.length, row = n <= 8 ? 22 : n <= 16 ? 16 : n <= 28 ? 9 : 5;
-  const top = 4, height = top + n * row + 22;
-  canvas.style.height = height + "px";
+  const top = 4;
   let x = scale(1000), hovered = null, bars = [];
+  /** The row of each bar within its lane if that is not the first, and the top of each lane and of the axis. */
+  let extraRows = new Map(), laneTops = [];
+  const topOf = (o) => laneTops[o.lane] + (extraRows.get(o) ?? 0) * row;
+  /**
+   * Gives the simultaneous operations of a client, such as those of a probe, rows of their own. Bars that are too narrow to tell apart
+   * share a row, unless they overlap one of the evidence, whose frame would then seem to be theirs.
+   */
+  function layOut() {
+    const busyUntil = run.lanes.map(() => []), maxRows = Math.max(4, Math.floor(MAX_ROWS / n)), minNanos = x.time(x.left + MIN_WIDTH) - view.from;
+    const framed = Map.groupBy(inView([...core]), (o) => o.lane);
+    const needsRow = (o) => o.until - o.invoked >= minNanos || framed.get(o.lane)?.some((other) => other.invoked <= o.until && o.invoked <= other.until);
+    extraRows = new Map();
+    for (const o of [...new Set(bars)].sort((a, b) => a.index - b.index)) {
+      const rows = busyUntil[o.lane], free = rows.findIndex((until) => until <= o.invoked);
+      const place = free >= 0 ? free : Math.min(rows.length, maxRows - 1);
+      if (place > 0) extraRows.set(o, place);
+      rows[place] = Math.max(rows[place] ?? 0, needsRow(o) ? o.until : 0);
+    }
+    laneTops = [top];
+    for (const rows of busyUntil) laneTops.push(laneTops.at(-1) + Math.max(1, rows.length) * row);
+  }
   const inView = (operations) => operations.filter((o) => o.until >= view.from && o.invoked <= view.to);
   /** Chooses the bars. Those of `faint` are the background of a search, and shades stand for the operations without a bar. */
   function chooseBars() {
@@ -38,6 +60,9 @@
     bars = faint.concat(strong);
     const width = stage.clientWidth || 1000, ratio = Math.min(3, devicePixelRatio || 1);
     x = scale(width);
+    layOut();
+    const floor = laneTops[n], height = floor + 22;
+    canvas.style.height = height + "px";
     canvas.width = Math.round(width * ratio);
     canvas.height = Math.round(height * ratio);
     const g = canvas.getContext("2d");
@@ -45,7 +70,6 @@
     g.clearRect(0, 0, width, height);
     const inks = OUTCOMES.map(color), grid = color("grid"), muted = color("muted"), ink = color("ink"), red = color("violated"), font = getComputedStyle(document.body).fontFamily;
     g.font = "12px " + font;
-    const floor = top + n * row;
     g.textAlign = "center";
     for (const [t, text] of ticks(view.from, view.to, x.right - x.left)) {
       g.fillStyle = grid; g.fillRect(x(t), top, 1, floor - top);
@@ -58,8 +82,8 @@
     let every = Math.ceil(14 / row);
     while (gcd(every, nodeCount) > 1) every++;
     for (let i = 0; i < n; i++) {
-      g.fillStyle = grid; g.fillRect(x.left, top + (i + 1) * row - 0.5, x.right - x.left, 1);
-      if (i % every === 0) { g.fillStyle = ink; g.fillText(fit(x.left > 100 ? run.lanes[i] : run.lanes[i].split(",")[0], x.left - 12, 12), x.left - 10, top + i * row + row / 2 + 4); }
+      g.fillStyle = grid; g.fillRect(x.left, laneTops[i + 1] - 0.5, x.right - x.left, 1);
+      if (i % every === 0) { g.fillStyle = ink; g.fillText(fit(x.left > 100 ? run.lanes[i] : run.lanes[i].split(",")[0], x.left - 12, 12), x.left - 10, laneTops[i] + row / 2 + 4); }
     }
     g.save();
     g.beginPath(); g.rect(x.left, 0, x.right - x.left, floor + 2); g.clip();
@@ -76,15 +100,15 @@
           const many = d.lanes[i][b];
           if (!many) continue;
           g.globalAlpha = filter.isSearching() ? 0.06 : 0.12 + 0.45 * many / d.most; g.fillStyle = inks[OK];
-          g.fillRect(x(b * d.widthNanos), top + i * row + 2, Math.max(1, x((b + 1) * d.widthNanos) - x(b * d.widthNanos)), row - 4);
+          g.fillRect(x(b * d.widthNanos), laneTops[i] + 2, Math.max(1, x((b + 1) * d.widthNanos) - x(b * d.widthNanos)), row - 4);
         }
       }
     }
     const h = row - (row > 8 ? 6 : 2), pad = (row - h) / 2;
     const marks = [];
-    const labelEnds = run.lanes.map(() => -Infinity);
+    const labelEnds = new Map();
     bars.forEach((o, i) => {
-      const a = x(o.invoked), b = x(o.until), w = Math.max(1.2, b - a), y = top + o.lane * row + pad;
+      const a = x(o.invoked), b = x(o.until), w = Math.max(1.2, b - a), y = topOf(o) + pad;
       g.globalAlpha = i < faint.length ? 0.12 : w < 3 ? 0.75 : 0.95;
       if (o.outcome === FAILED) { g.fillStyle = inks[1]; g.fillRect(a, y + h / 2, w, h / 2); }
       else if (o.outcome === UNKNOWN) {
@@ -94,32 +118,37 @@
         g.fillStyle = paint; g.fillRect(a, y, end + 20 - a, h);
       } else { g.fillStyle = inks[0]; g.fillRect(a, y, w, h); }
       if (core.has(o)) marks.push([a, y, w, h]);
-      if (row >= 16 && w > 44 && i >= faint.length && a > labelEnds[o.lane]) {
+      if (row >= 16 && w > 44 && i >= faint.length && a > (labelEnds.get(y) ?? -Infinity)) {
         const text = fit(o.what, w - 8, 11);
         g.globalAlpha = 1; g.fillStyle = o.outcome === FAILED ? ink : color("surface"); g.textAlign = "left"; g.font = "11px " + font;
         g.fillText(text, Math.max(a, x.left) + 4, y + h / 2 + 4);
-        labelEnds[o.lane] = a + 10;
+        labelEnds.set(y, a + 10);
       }
     });
     g.globalAlpha = 1;
     for (const [a, y, w, h2] of marks) { g.strokeStyle = red; g.lineWidth = 2.5; g.strokeRect(a - 1.5, y - 1.5, Math.max(5, w + 3), h2 + 3); }
     if (hovered) {
       const a = x(hovered.invoked), b = x(hovered.until);
-      g.strokeStyle = ink; g.lineWidth = 1.5; g.strokeRect(a - 1, top + hovered.lane * row + pad - 1, Math.max(4, b - a + 2), h + 2);
+      g.strokeStyle = ink; g.lineWidth = 1.5; g.strokeRect(a - 1, topOf(hovered) + pad - 1, Math.max(4, b - a + 2), h + 2);
     }
     g.restore();
   }
   function operationAt(event) {
-    const box = canvas.getBoundingClientRect(), px = event.clientX - box.left, i = Math.floor((event.clientY - box.top - top) / row);
+    const box = canvas.getBoundingClientRect(), px = event.clientX - box.left, py = event.clientY - box.top;
     let best = null, least = 7;
     for (const o of bars) {
-      if (o.lane !== i) continue;
+      if (py < topOf(o) || py >= topOf(o) + row) continue;
       const a = x(o.invoked), b = x(o.until), away = px < a ? a - px : px > b ? px - b : 0;
       if (away <= least) { best = o; least = away; }
     }
     return best;
   }
-  const pick = (event) => { const operation = operationAt(event); if (operation) page.choose(operation); };
+  const pick = (event) => {
+    const operation = operationAt(event);
+    if (!operation) return;
+    address.remember();
+    page.choose(operation);
+  };
   stage.addEventListener("pick", pick);
   blocks.onHover(canvas, (event) => {
     if (event.buttons) return;

@@ -21,19 +21,23 @@
 
   // ---------------------------------------------------------------- filters
   const service = el("select", { id: "by-service" }, el("option", { value: "" }, "all"), machines.map((name) => el("option", { value: name }, name)));
+  const outcome = el("select", { id: "by-outcome" }, el("option", { value: "" }, "all"), OUTCOMES.map((name) => el("option", { value: name }, name)));
   const onlyEvidence = el("input", { id: "only-evidence", type: "checkbox" });
   const kinds = new Map(Object.keys(RowFilter.KINDS).filter((kind) => kind === "operation" || data.rows.some((row) => row.kind === kind))
     .map((kind) => [kind, el("input", { id: "show-" + kind, type: "checkbox" })]));
-  const controls = el("div", { class: "controls" }, el("label", {}, "Service ", service),
+  const controls = el("div", { class: "controls" }, el("label", {}, "Service ", service), el("label", {}, "Outcome ", outcome),
     [...kinds].map(([kind, box]) => el("label", {}, box, " " + RowFilter.KINDS[kind])), hasEvidence ? el("label", {}, onlyEvidence, " only the evidence") : null);
-  controls.addEventListener("input", () => {
+  controls.addEventListener("input", (event) => {
     filter.service = service.value;
     filter.kinds = Object.keys(RowFilter.KINDS).filter((kind) => kinds.get(kind)?.checked ?? RowFilter.DEFAULT_KINDS.includes(kind));
-    filter.onlyEvidence = onlyEvidence.checked;
+    filter.outcome = outcome.value;
+    // Like a search, an outcome is looked for in the whole run.
+    filter.onlyEvidence = onlyEvidence.checked && event.target !== outcome;
     report.changeView();
   });
   function showFilters() {
     service.value = filter.service;
+    outcome.value = filter.outcome;
     onlyEvidence.checked = filter.onlyEvidence;
     for (const [kind, box] of kinds) box.checked = filter.kinds.includes(kind);
   }
@@ -82,10 +86,10 @@
    * @returns {Row[]}
    */
   function rowsOf(o) {
-    const evidence = core.has(o), outcome = OUTCOMES[o.outcome] + (o.error ? ": " + o.error : "");
-    const begins = { at: o.invoked, kind: "operation", node: o.node, operation: o.index, evidence, text: "begins: " + o.what };
+    const evidence = core.has(o), name = OperationStore.nameOf(o), result = OUTCOMES[o.outcome] + (o.error ? ": " + o.error : "");
+    const begins = { at: o.invoked, kind: "operation", node: o.node, operation: o.index, name, evidence, text: "begins: " + o.what };
     if (o.completed === null) return [{ ...begins, text: begins.text + " (the record has no end of it)" }];
-    return [begins, { at: o.completed, kind: "operation", node: o.answerer || o.node, operation: o.index, evidence, text: "ends: " + outcome }];
+    return [begins, { at: o.completed, kind: "operation", node: o.answerer || o.node, operation: o.index, name, evidence, text: "ends: " + result }];
   }
 
   // ---------------------------------------------------------------- rows
@@ -108,7 +112,7 @@
    */
   function drawText(row) {
     const text = (row.trouble ? `[${row.trouble}] ` : "") + (row.text || "");
-    if (row.kind === "operation") return [el("a", { href: "#operation-" + row.operation }, "#" + row.operation), " " + text];
+    if (row.kind === "operation") return [el("a", { href: "#operation-" + row.operation }, row.name), " " + text];
     return row.strike === undefined ? text : el("a", { href: report.linkToStrike(run.strikes.find((s) => s.id === row.strike)) }, text);
   }
   /** @param {Row} row */
@@ -116,7 +120,7 @@
     const marks = [row.kind, row.trouble && "trouble", row.evidence && "evidence", row.isContext && "context", row.isGap && "gap"];
     return el("div", { class: "row " + marks.filter(Boolean).join(" ") },
       el("span", { class: "when" }, row.kind === "log" && run.lateLogs ? "≈" + at(row.at, 2) : at(row.at, report.unit[1] === 1 ? 0 : 4)), hasLanes ? drawLanes(row) : null,
-      el("span", { class: "who" }, row.to ? row.node + " → " + row.to : [row.node, ["log", "disk", "fault"].includes(row.kind) && row.kind].filter(Boolean).join(" ")),
+      el("span", { class: "who" }, RowFilter.describeSource(row)),
       el("span", { class: "text" }, drawText(row)));
   }
   /**
@@ -130,7 +134,11 @@
     for (const row of rows.slice(listed, until)) list.append(drawRow(row));
     if (rows.length <= until) return;
     const more = el("button", { type: "button", class: "more" }, `Show more: these are ${count(until)} of ${count(rows.length)} rows`);
-    more.addEventListener("click", () => { list.focus(); more.remove(); appendRows(rows, until); });
+    more.addEventListener("click", () => {
+      more.remove();
+      appendRows(rows, until);
+      address.jumpTo(list.children[until], "nearest");
+    });
     list.append(more);
   }
 
@@ -140,7 +148,11 @@
   /** Stands in place of the counts until the reader asks for all operations of a long history. */
   function offerToLoad() {
     const load = el("button", { type: "button" }, "Load all");
-    load.addEventListener("click", () => report.changeView());
+    load.addEventListener("click", () => {
+      // The counts replace this button.
+      address.jumpTo(document.getElementById("found"), "nearest");
+      report.changeView();
+    });
     return [`The list has only ${count(store.loaded.length)} of the run's ${plural(store.total, "operation")} until you zoom or search. `, load];
   }
 
@@ -154,7 +166,7 @@
     appendRows([...around, ...gaps].concat(operations.flatMap(rowsOf), rows).sort(byTime), 0);
 
     const hasOthers = filter.isSearching() && operations.length + rows.length < allOperations.length + allRows.length;
-    const scope = choice.operation ? ` for #${choice.operation.index}` : filter.onlyEvidence ? " of the evidence in this time" : filter.isSearching() ? " match in this time" : " in this time";
+    const scope = choice.operation ? " for " + OperationStore.nameOf(choice.operation) : filter.onlyEvidence ? " of the evidence in this time" : filter.isSearching() ? " match in this time" : " in this time";
     const lacksOperations = !store.isComplete() && !filter.onlyEvidence && filter.kinds.includes("operation");
     const counts = [
       formatCounts(operations.length, rows.length) + scope + (hasOthers ? `; ${formatCounts(allOperations.length, allRows.length)} in the whole run.` : "."),
@@ -171,7 +183,7 @@
   let shown = "";
   redraws.push(() => {
     // Hovering draws the panels again, which must not reset the list.
-    const state = JSON.stringify([view, choice.operation?.index, filter.text, filter.service, filter.kinds, filter.onlyEvidence, store.loaded.length, store.isUnpacking()]);
+    const state = JSON.stringify([view, choice.operation?.index, filter.text, filter.service, filter.outcome, filter.kinds, filter.onlyEvidence, store.loaded.length, store.isUnpacking()]);
     if (state === shown) return;
     shown = state;
     showFilters();
