@@ -24,7 +24,7 @@ public final class HostsOption {
             names = "--hosts",
             paramLabel = "HOSTS",
             description =
-                    "The hosts of --cluster ssh, as your ssh command knows them: db-a,admin@db-b,ssh://db-c:2222. Or the path of a file with a host in each line: ./nodes. Default: the variable ORDEAL_HOSTS.")
+                    "The hosts of --cluster ssh, as your ssh command knows them: db-a,db-b,admin@db-c. Write ssh://db-a:2222 for a port. A path such as ./nodes is a file with a host in each line. Default: the variable ORDEAL_HOSTS.")
     void setHosts(@Nullable String typed) {
         if (typed == null) {
             return;
