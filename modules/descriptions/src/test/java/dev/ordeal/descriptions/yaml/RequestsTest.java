@@ -59,12 +59,13 @@ final class RequestsTest {
             services:
               api: {start: [api]}
               files: {start: [files], ports: {http: 9000}}
-            http: {to: "api:8000", headers: {Authorization: secret}, expired: [401, 200 log in]}
+            http: {to: "api:8000", headers: {Authorization: secret}}
             """;
 
     private record Received(String server, String line, Headers headers, String text) {}
 
     @TempDir private Path directory;
+    private String services = SERVICES;
     private HttpServer api;
     private HttpServer files;
     private final Queue<String> prepared = new ConcurrentLinkedQueue<>();
@@ -116,7 +117,7 @@ final class RequestsTest {
     private YamlSystem read(String text) throws IOException {
         return new YamlSystem(
                 Description.read(
-                        Files.writeString(directory.resolve("ordeal.yaml"), SERVICES + text)));
+                        Files.writeString(directory.resolve("ordeal.yaml"), services + text)));
     }
 
     private Completion buy(String operation, String... answers) throws Exception {
@@ -356,6 +357,7 @@ final class RequestsTest {
 
     @Test
     void aChangeIsNotRepeatedIfThePageAfterItAsksForALogin() throws Exception {
+        services = SERVICES.replace("headers:", "expired: [200 log in], headers:");
         String description =
                 """
                 operations:
