@@ -8,9 +8,9 @@ const page = (() => {
   const template = (id) => /** @type {HTMLTemplateElement} */ (byId(id));
 
   // ---------------------------------------------------------------- the width of texts
-  const pen = document.createElement("canvas").getContext("2d");
+  const pen = document.createElement("canvas").getContext("2d"), { fontFamily } = getComputedStyle(document.body);
   function widthOf(text, size, weight = 400) {
-    pen.font = weight + " " + size + "px " + getComputedStyle(document.body).fontFamily;
+    pen.font = weight + " " + size + "px " + fontFamily;
     return pen.measureText(text).width;
   }
   /** As much of a text as fits. */

@@ -31,12 +31,13 @@
    * Gives the simultaneous operations of a client, such as those of a probe, rows of their own. Bars that are too narrow to tell apart
    * share a row, unless they overlap one of the evidence, whose frame would then seem to be theirs.
    */
-  function layOut() {
+  function layOut(faint, strong) {
     const busyUntil = run.lanes.map(() => []), maxRows = Math.max(4, Math.floor(MAX_ROWS / n)), minNanos = x.time(x.left + MIN_WIDTH) - view.from;
     const framed = Map.groupBy(inView([...core]), (o) => o.lane);
     const needsRow = (o) => o.until - o.invoked >= minNanos || framed.get(o.lane)?.some((other) => other.invoked <= o.until && o.invoked <= other.until);
     extraRows = new Map();
-    for (const o of [...new Set(bars)].sort((a, b) => a.index - b.index)) {
+    const inOrder = faint.length ? [...new Set(bars)].sort((a, b) => a.index - b.index) : strong;
+    for (const o of inOrder) {
       const rows = busyUntil[o.lane], free = rows.findIndex((until) => until <= o.invoked);
       const place = free >= 0 ? free : Math.min(rows.length, maxRows - 1);
       if (place > 0) extraRows.set(o, place);
@@ -60,7 +61,7 @@
     bars = faint.concat(strong);
     const width = stage.clientWidth || 1000, ratio = Math.min(3, devicePixelRatio || 1);
     x = scale(width);
-    layOut();
+    layOut(faint, strong);
     const floor = laneTops[n], height = floor + 22;
     canvas.style.height = height + "px";
     canvas.width = Math.round(width * ratio);
