@@ -73,9 +73,10 @@ final class FirstScreensTest {
                 judged.brief(), Files.readString(directoryOf(judged).resolve("finding.md")));
     }
 
-    @Test
-    void theAuditNoticesEachChangedNumberAndAnUntestedClaim() throws IOException {
-        JudgedRun judged = record("quorum-reachable");
+    @ParameterizedTest
+    @ValueSource(strings = {"quorum-reachable", "replay-all"})
+    void theAuditNoticesEachChangedNumberAndAnUntestedClaim(String bug) throws IOException {
+        JudgedRun judged = record(bug);
         audit(judged);
         ScreenAudit audit = new ScreenAudit(directoryOf(judged));
 

@@ -100,6 +100,18 @@ final class RawRun {
                     && !kind.equals("membership");
         }
 
+        /// Whether it was aimed at this node, or took more links from it than from some other node.
+        boolean singlesOut(String node, Set<String> allNodes) {
+            return nodes().contains(node)
+                    || allNodes.stream().anyMatch(other -> countLinks(other) < countLinks(node));
+        }
+
+        private long countLinks(String node) {
+            return Stream.concat(links("cut").stream(), links("links").stream())
+                    .filter(link -> List.of(link.split("→", -1)).contains(node))
+                    .count();
+        }
+
         boolean isInForce(long nanos) {
             return from <= nanos && nanos < to;
         }

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -67,6 +68,7 @@ final class ScreenAudit {
                 part -> Stream.of(part[1].split("; ", -1)).allMatch(this::isViolated));
         lines.add("Note: some numbers were read as texts.*|\\(left out: .*", part -> true);
         addFaults();
+        addVoters();
         addEvidence();
         addStory();
         addNodes();
@@ -251,6 +253,47 @@ final class ScreenAudit {
         return run.logs.keySet().containsAll(nodes)
                 && count >= certain
                 && count <= certain + earlier.stream().filter(fault -> !fault.isAtNodes()).count();
+    }
+
+    private void addVoters() {
+        lines.add(
+                "<node> was elected in term <n> at <time>, and its entry at index <n> differs from the one that <node> wrote in term <n>\\. "
+                        + "<text>\\.(?: Before that, a fault hit <text>: at <time>, <text>\\.)?",
+                part -> {
+                    Optional<Election> found = Election.find(run, part[1], part[2]);
+                    if (found.isEmpty()) {
+                        return false;
+                    }
+                    Election election = found.get();
+                    return isPast(part[3], election.nanos())
+                            && run.led(part[5], part[6])
+                            && !part[6].equals(part[2])
+                            && run.hasApplied("index", part[4], "term", part[2])
+                            && run.hasApplied("index", part[4], "term", part[6])
+                            && election.isDescribedBy(part[7])
+                            && (part[8].isEmpty()
+                                    || hitVoters(election, part[8], part[9], part[10]));
+                });
+        lines.add(
+                "<time> +<node> at the election of <node>: +<text>",
+                part ->
+                        Election.findAll(run, part[3])
+                                .anyMatch(election ->
+                                        isPast(part[1], election.nanos())
+                                                && election.voters().contains(part[2])
+                                                && isState(part[4], part[2], election.nanos())));
+    }
+
+    /// Whether the fault in these words began before the election, and hit exactly these of its voters.
+    private boolean hitVoters(Election election, String voters, String time, String words) {
+        return faults.stream()
+                .filter(fault -> fault.from() <= election.nanos() && fault.hasEffect())
+                .filter(fault -> isTime(time, fault.from()) && describes(words, fault))
+                .map(fault ->
+                        election.voters().stream()
+                                .filter(voter -> fault.singlesOut(voter, run.logs.keySet()))
+                                .collect(Collectors.joining(" and ")))
+                .anyMatch(voters::equals);
     }
 
     private boolean describes(String words, Fault fault) {

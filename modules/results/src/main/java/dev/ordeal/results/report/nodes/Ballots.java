@@ -32,8 +32,20 @@ record Ballots(RunData run, long term, List<String> leaders, long untilNanos) {
         return run.nodeNames().stream().flatMap(this::findBallots).toList();
     }
 
+    /// Whether the nodes record their votes, so that a missing record means something.
+    static boolean areRecorded(RunData run) {
+        return run.nodesOrLogged().stream()
+                .flatMap(streams -> streams.events().stream())
+                .anyMatch(event -> event instanceof NodeEvent.Vote);
+    }
+
     /// Finds the votes that a node has recorded, or else the lines of its log that seem to be votes. Most descriptions have no pattern for them.
-    Stream<Ballot> findBallots(String node) {
+    private Stream<Ballot> findBallots(String node) {
+        List<Ballot> recorded = findRecorded(node);
+        return recorded.isEmpty() ? guessFromLog(node) : recorded.stream();
+    }
+
+    List<Ballot> findRecorded(String node) {
         List<Ballot> recorded = new ArrayList<>();
         for (NodeStreams streams : run.nodesOrLogged()) {
             for (NodeEvent event :
@@ -50,9 +62,10 @@ record Ballots(RunData run, long term, List<String> leaders, long untilNanos) {
                 }
             }
         }
-        if (!recorded.isEmpty()) {
-            return recorded.stream();
-        }
+        return recorded;
+    }
+
+    Stream<Ballot> guessFromLog(String node) {
         Pattern ofTerm = Pattern.compile("(?i)term\\W{0,3}" + term + "\\b");
         return run.logLines().lines().stream()
                 .filter(line -> line.node().equals(node) && line.atNanos() <= untilNanos)

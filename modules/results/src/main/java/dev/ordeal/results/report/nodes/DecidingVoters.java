@@ -9,12 +9,10 @@ import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.report.nodes.Ballots.Ballot;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the nodes whose votes let the logs diverge. Two leaders have put different entries at one index. A majority had stored the
@@ -27,6 +25,7 @@ public final class DecidingVoters {
     private final RunData run;
     private final Origin first;
     private final Origin second;
+    private final boolean recordsVotes;
 
     /// The votes in the term of the second leader, except its own and those that are known to be for others.
     private final List<Ballot> ballots;
@@ -38,7 +37,7 @@ public final class DecidingVoters {
         this.run = run;
         this.first = first;
         this.second = second;
-
+        this.recordsVotes = Ballots.areRecorded(run);
         this.ballots =
                 run.nodeNames().stream()
                         .filter(node -> !node.equals(second.leader))
@@ -50,11 +49,16 @@ public final class DecidingVoters {
     }
 
     private Stream<Ballot> findBallotsOf(String voter) {
-        // Each other node is a possible candidate, so that a vote for a loser is recognized as
-        // such. Many lines name their voter too.
+        if (recordsVotes) {
+            return new Ballots(run, second.term, run.nodeNames(), Long.MAX_VALUE)
+                    .findRecorded(voter).stream();
+        }
+
+        // A vote for a loser must be recognized as such, so each other node is a candidate. The
+        // voter is none, because many log lines also name the node that wrote them.
         List<String> candidates =
                 run.nodeNames().stream().filter(node -> !node.equals(voter)).toList();
-        return new Ballots(run, second.term, candidates, Long.MAX_VALUE).findBallots(voter);
+        return new Ballots(run, second.term, candidates, Long.MAX_VALUE).guessFromLog(voter);
     }
 
     /// Empty unless the violation is an index with two entries, and different leaders are known to have written them.
@@ -85,7 +89,7 @@ public final class DecidingVoters {
                                 .isPresent())
                 .findFirst()
                 .map(second -> new DecidingVoters(run, first, second))
-                .filter(voters -> !voters.listVoters().isEmpty());
+                .filter(voters -> voters.recordsVotes || !voters.listVoters().isEmpty());
     }
 
     private static Optional<Applied> findEntry(RunData run, NodeFact fact) {
@@ -141,14 +145,19 @@ public final class DecidingVoters {
                 .toList();
     }
 
-    /// Lists the nodes that have voted for the second leader or, if no record says so, all but the two leaders.
+    /// Lists the nodes that have voted for the second leader or, if no record says so, those that may have.
     private List<String> listVoters() {
         List<Ballot> known = listKnownVotes();
         return known.isEmpty()
-                ? run.nodeNames().stream()
-                        .filter(node -> !node.equals(first.leader) && !node.equals(second.leader))
-                        .toList()
+                ? run.nodeNames().stream().filter(this::mayHaveVoted).toList()
                 : known.stream().map(Ballot::voter).toList();
+    }
+
+    private boolean mayHaveVoted(String node) {
+        return !node.equals(first.leader)
+                && !node.equals(second.leader)
+                && (!recordsVotes
+                        || ballots.stream().anyMatch(ballot -> ballot.voter().equals(node)));
     }
 
     /// Lists the votes that are worth quoting, even if they do not name their candidate.
@@ -185,14 +194,11 @@ public final class DecidingVoters {
                         .map(Operation::invokedNanos)
                         .orElse(first.electedNanos);
         long sinceNanos = Math.min(writtenNanos, second.electedNanos);
-        List<String> voters = listVoters();
         return run.timeline.struck().stream()
                 .filter(strike ->
                         strike.fromNanos() <= second.electedNanos && strike.toNanos() >= sinceNanos)
                 .filter(strike -> !Boolean.FALSE.equals(strike.effective()))
-                .filter(strike ->
-                        !Collections.disjoint(strike.nodes(), voters)
-                                || !Collections.disjoint(strike.targets(), voters))
+                .filter(strike -> !listVotersHitBy(strike).isEmpty())
                 .sorted(
                         Comparator.comparing((Timeline.Strike strike) ->
                                         !strike.takesDown() && !HARM_DATA.contains(strike.kind()))
@@ -202,11 +208,20 @@ public final class DecidingVoters {
                 .toList();
     }
 
+    /// Lists the voters that a strike hit. A fault of links hits the nodes that lost the most links, and none if all lost equally many.
+    private List<String> listVotersHitBy(Timeline.Strike strike) {
+        boolean singlesOut = !strike.targets().containsAll(run.nodeNames());
+        return listVoters().stream()
+                .filter(voter ->
+                        strike.nodes().contains(voter)
+                                || (singlesOut && strike.targets().contains(voter)))
+                .toList();
+    }
+
     /// Says who has elected the second leader, and what had happened to them.
     public String describe() {
-        List<String> voters = listVoters();
         String election =
-                "%s was elected in term %s at %s, and wrote another entry at index %s than %s in term %s."
+                "%s was elected in term %s at %s, and its entry at index %s differs from the one that %s wrote in term %s."
                         .formatted(
                                 second.leader,
                                 second.term,
@@ -214,23 +229,27 @@ public final class DecidingVoters {
                                 first.entry.index(),
                                 first.leader,
                                 first.term);
-        String votes =
-                listKnownVotes().isEmpty()
-                        ? " No record says who voted for it; the likely voter is %s."
-                                .formatted(String.join(" or ", voters))
-                        : " It had the %s of %s."
-                                .formatted(
-                                        voters.size() == 1 ? "vote" : "votes",
-                                        String.join(" and ", voters));
-        String faults =
-                findFaults().stream()
-                        .limit(1)
-                        .map(strike ->
-                                " Before that, at %s, %s."
-                                        .formatted(
-                                                Descriptions.at(strike.fromNanos()),
-                                                strike.inWords()))
-                        .collect(Collectors.joining());
-        return election + votes + faults;
+        String fault = findFaults().stream().findFirst().map(this::describeFault).orElse("");
+        return election + " " + describeVotes() + fault;
+    }
+
+    private String describeVotes() {
+        List<String> voters = listVoters();
+        if (voters.isEmpty()) {
+            return "No other node recorded a vote for " + second.leader + " in that term.";
+        }
+        if (listKnownVotes().isEmpty()) {
+            return "No record says who voted for %s; the likely voter is %s."
+                    .formatted(second.leader, String.join(" or ", voters));
+        }
+        return "%s voted for %s.".formatted(String.join(" and ", voters), second.leader);
+    }
+
+    private String describeFault(Timeline.Strike strike) {
+        return " Before that, a fault hit %s: at %s, %s."
+                .formatted(
+                        String.join(" and ", listVotersHitBy(strike)),
+                        Descriptions.at(strike.fromNanos()),
+                        strike.inWords());
     }
 }

@@ -167,9 +167,9 @@ final class NodeReportTest {
 
         assertShows(
                 "commit",
-                "n2 was elected in term 2 at 1.000 s, and wrote another entry at index 1 than n1 in term 1.",
-                logsVotes ? "It had the vote of n3." : "the likely voter is n3.",
-                "Before that, at 0.120 s, n3 lost",
+                "n2 was elected in term 2 at 1.000 s, and its entry at index 1 differs from the one that n1 wrote in term 1.",
+                logsVotes ? "n3 voted for n2." : "the likely voter is n3.",
+                "Before that, a fault hit n3: at 0.120 s, n3 lost",
                 "At 0.120 s n3 lost",
                 "n3 at the election of n2");
         if (logsVotes) {
