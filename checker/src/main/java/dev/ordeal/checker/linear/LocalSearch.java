@@ -85,7 +85,8 @@ final class LocalSearch implements Resumable {
         intact = Math.min(intact, chooseStart());
         RepairWindow window =
                 new RepairWindow(timetable.open(intact, end, attempts), timetable, transitions);
-        return new Repair(window, (long) MOVES * latency << attempts, transitions, random, budget);
+        return new Repair(
+                window, ((long) MOVES * latency) << attempts, transitions, random, budget);
     }
 
     /// A long operation may belong far from where it was put. So later attempts go back to the oldest invocation that is still open.
@@ -97,7 +98,7 @@ final class LocalSearch implements Resumable {
         int oldest = deadlines.oldestOpenAt(Math.max(0, explained - latency));
         return Math.min(
                 start,
-                Math.max(deadlines.firstLevelOf(oldest), explained - (4 * latency << attempts)));
+                Math.max(deadlines.firstLevelOf(oldest), explained - ((4 * latency) << attempts)));
     }
 
     private void endAttempt(RepairWindow window) {
