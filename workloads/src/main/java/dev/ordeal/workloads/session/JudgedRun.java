@@ -1,7 +1,5 @@
 package dev.ordeal.workloads.session;
 
-import dev.ordeal.results.report.summary.Story;
-import dev.ordeal.results.report.text.BriefReport;
 import static java.util.stream.Collectors.joining;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -40,7 +38,9 @@ import dev.ordeal.results.report.files.Reports;
 import dev.ordeal.results.report.files.RunSummary;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.html.HtmlReport;
+import dev.ordeal.results.report.summary.Story;
 import dev.ordeal.results.report.summary.Summary;
+import dev.ordeal.results.report.text.BriefReport;
 import dev.ordeal.results.report.text.TextReport;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.run.keys.OldData;

@@ -1,6 +1,5 @@
 package dev.ordeal.results.report;
 
-import dev.ordeal.results.report.words.Descriptions;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.ordeal.checker.Details;
 import dev.ordeal.checker.Evidence;
@@ -18,6 +17,7 @@ import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.report.words.Descriptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -4,8 +4,8 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.sufficiency.AgedKeys;
-import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.findings.Findings;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.Optional;
 import java.util.stream.IntStream;
 

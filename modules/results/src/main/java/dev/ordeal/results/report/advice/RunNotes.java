@@ -1,7 +1,5 @@
 package dev.ordeal.results.report.advice;
 
-import dev.ordeal.results.report.words.Descriptions;
-import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
@@ -9,6 +7,8 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.results.record.EncryptedLinks;
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.report.data.RunData;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.ArrayList;
 import java.util.List;
 

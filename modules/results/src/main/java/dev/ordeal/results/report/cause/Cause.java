@@ -1,9 +1,5 @@
 package dev.ordeal.results.report.cause;
 
-import dev.ordeal.results.report.nodes.DecidingVoters;
-import dev.ordeal.results.report.requests.RequestReport;
-import dev.ordeal.results.report.requests.RequestTrail;
-import dev.ordeal.results.report.data.RunData;
 import static dev.ordeal.results.report.words.Descriptions.at;
 
 import dev.ordeal.checker.history.Printable;
@@ -11,19 +7,23 @@ import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RelevantLogLines;
 import dev.ordeal.results.record.VersionsAlone;
-import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.findings.LocalAnswers;
 import dev.ordeal.results.report.findings.LogDamage;
 import dev.ordeal.results.report.findings.PowerFailures;
+import dev.ordeal.results.report.nodes.DecidingVoters;
 import dev.ordeal.results.report.nodes.SharedVoters;
 import dev.ordeal.results.report.requests.Damage;
 import dev.ordeal.results.report.requests.LastCalls;
 import dev.ordeal.results.report.requests.Proof;
+import dev.ordeal.results.report.requests.RequestReport;
+import dev.ordeal.results.report.requests.RequestTrail;
 import dev.ordeal.results.report.requests.SerialEpisode;
 import dev.ordeal.results.report.requests.Silence;
 import dev.ordeal.results.report.timeline.FaultWords;
 import dev.ordeal.results.report.timeline.Timeline;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;

@@ -1,13 +1,13 @@
 package dev.ordeal.results.report.cause;
 
-import dev.ordeal.results.report.requests.RowTable;
-import dev.ordeal.results.report.requests.RequestReport;
-import dev.ordeal.results.report.requests.RequestTrail;
-import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.nodes.LogComparison;
 import dev.ordeal.results.report.nodes.NodeReport;
+import dev.ordeal.results.report.requests.RequestReport;
+import dev.ordeal.results.report.requests.RequestTrail;
+import dev.ordeal.results.report.requests.RowTable;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package dev.ordeal.results.report.cause;
 
-import dev.ordeal.results.report.nodes.DecidingVoters;
 import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.findings.LogDamage;
+import dev.ordeal.results.report.nodes.DecidingVoters;
 import dev.ordeal.results.report.nodes.NodeMoment;
 import dev.ordeal.results.report.requests.Damage;
 import dev.ordeal.results.report.timeline.CoveredStrikes;

@@ -1,6 +1,5 @@
 package dev.ordeal.results.report.data;
 
-import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.Divergence;
@@ -22,6 +21,7 @@ import dev.ordeal.results.report.timeline.LineTimes;
 import dev.ordeal.results.report.timeline.LogEntries;
 import dev.ordeal.results.report.timeline.NodeTimelines;
 import dev.ordeal.results.report.timeline.Timeline;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.trace.OperationEnds;
 import dev.ordeal.results.trace.Traces;
 import java.util.List;

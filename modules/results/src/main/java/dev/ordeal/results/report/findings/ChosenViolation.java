@@ -1,6 +1,5 @@
 package dev.ordeal.results.report.findings;
 
-import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
@@ -12,6 +11,7 @@ import dev.ordeal.checker.diagnosis.Diagnosis;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.results.record.TriageNotes;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.util.Comparator;
 import java.util.List;

@@ -1,13 +1,13 @@
 package dev.ordeal.results.report.findings;
 
-import dev.ordeal.results.report.words.Descriptions;
-import dev.ordeal.results.report.data.RunData;
 import static dev.ordeal.results.report.words.Descriptions.cut;
 
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.RecordedLogs;
+import dev.ordeal.results.report.data.RunData;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

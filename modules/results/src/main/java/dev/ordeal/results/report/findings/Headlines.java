@@ -1,7 +1,5 @@
 package dev.ordeal.results.report.findings;
 
-import dev.ordeal.results.report.words.Descriptions;
-import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
@@ -10,6 +8,8 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.results.night.Signature;
+import dev.ordeal.results.report.data.RunData;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,6 +1,5 @@
 package dev.ordeal.results.report.findings;
 
-import dev.ordeal.results.report.data.RunData;
 import static dev.ordeal.results.report.words.Descriptions.named;
 import static dev.ordeal.results.report.words.Descriptions.span;
 
@@ -12,6 +11,7 @@ import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RecordedMessage;
 import dev.ordeal.results.record.RelevantLogLines;
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.report.data.RunData;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

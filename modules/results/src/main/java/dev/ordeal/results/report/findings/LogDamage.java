@@ -1,10 +1,10 @@
 package dev.ordeal.results.report.findings;
 
-import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.results.record.RecordedDisks.DiskCall;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.timeline.Timeline;
 import dev.ordeal.results.report.timeline.TriggerEvent;
 import java.util.Comparator;

@@ -1,6 +1,5 @@
 package dev.ordeal.results.report.findings;
 
-import dev.ordeal.results.report.data.RunData;
 import static dev.ordeal.results.report.words.Descriptions.cut;
 import static dev.ordeal.results.report.words.Descriptions.named;
 import static dev.ordeal.results.report.words.Descriptions.span;
@@ -10,6 +9,7 @@ import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.results.record.PowerLoss;
 import dev.ordeal.results.record.RecordedDisks;
 import dev.ordeal.results.record.RecordedLogs;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.util.Comparator;
 import java.util.List;

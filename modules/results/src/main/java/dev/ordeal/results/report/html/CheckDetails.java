@@ -1,13 +1,13 @@
 package dev.ordeal.results.report.html;
 
-import dev.ordeal.results.report.words.Descriptions;
-import dev.ordeal.results.report.findings.MistakeTable;
-import dev.ordeal.results.report.findings.Findings;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.sufficiency.Assumptions;
 import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.results.report.findings.Findings;
+import dev.ordeal.results.report.findings.MistakeTable;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package dev.ordeal.results.report.html;
 
-import dev.ordeal.results.report.text.TextReport;
 import static dev.ordeal.results.page.HtmlPage.escape;
 
 import dev.ordeal.checker.Judgement;
@@ -12,12 +11,13 @@ import dev.ordeal.results.page.Breadcrumbs;
 import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
-import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.Guidance;
 import dev.ordeal.results.report.ReportSection;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.summary.FindingCard;
+import dev.ordeal.results.report.text.TextReport;
+import dev.ordeal.results.report.words.Descriptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

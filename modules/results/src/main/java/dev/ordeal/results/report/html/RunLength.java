@@ -1,10 +1,10 @@
 package dev.ordeal.results.report.html;
 
-import dev.ordeal.results.report.words.Descriptions;
-import dev.ordeal.results.report.data.RunData;
-import dev.ordeal.results.report.timeline.Timeline;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.results.report.data.RunData;
+import dev.ordeal.results.report.timeline.Timeline;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package dev.ordeal.results.report.nodes;
 
-import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.results.record.Mentions;
+import dev.ordeal.results.report.data.RunData;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,14 +1,14 @@
 package dev.ordeal.results.report.nodes;
 
-import dev.ordeal.results.report.words.Descriptions;
-import dev.ordeal.results.report.data.RunData;
-import dev.ordeal.results.report.findings.ChosenViolation;
-import dev.ordeal.results.report.timeline.Timeline;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.history.Operation;
+import dev.ordeal.results.report.data.RunData;
+import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.nodes.Ballots.Ballot;
+import dev.ordeal.results.report.timeline.Timeline;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

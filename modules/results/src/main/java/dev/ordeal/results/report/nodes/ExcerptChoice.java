@@ -1,6 +1,5 @@
 package dev.ordeal.results.report.nodes;
 
-import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.NodeFact;
@@ -12,12 +11,13 @@ import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RecordedMessage;
 import dev.ordeal.results.record.RelevantLogLines;
 import dev.ordeal.results.record.Secrets;
-import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.findings.Access;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.nodes.LogExcerpt.Kind;
 import dev.ordeal.results.report.timeline.NodeTimelines;
 import dev.ordeal.results.report.timeline.Timeline;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,10 +1,9 @@
 package dev.ordeal.results.report.nodes;
 
-import dev.ordeal.results.report.data.RunData;
-import dev.ordeal.checker.Judgement;
 import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.NodeEvent;
@@ -13,9 +12,10 @@ import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.Secrets;
+import dev.ordeal.results.report.data.RunData;
+import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.words.TextTable;
-import dev.ordeal.results.report.findings.ChosenViolation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -1,6 +1,5 @@
 package dev.ordeal.results.report.nodes;
 
-import dev.ordeal.results.report.data.RunData;
 import static dev.ordeal.results.report.words.Descriptions.count;
 import static dev.ordeal.results.report.words.Descriptions.cut;
 
@@ -10,10 +9,11 @@ import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RecordedMessage;
 import dev.ordeal.results.record.RecordedMessages;
 import dev.ordeal.results.record.RunFacts;
-import dev.ordeal.results.report.words.Descriptions;
-import dev.ordeal.results.report.words.Lists;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.timeline.Timeline;
+import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.report.words.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

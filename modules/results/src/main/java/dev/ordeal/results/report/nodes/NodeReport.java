@@ -1,15 +1,15 @@
 package dev.ordeal.results.report.nodes;
 
-import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.results.report.data.RunData;
+import dev.ordeal.results.report.findings.Access;
+import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.words.Lists;
 import dev.ordeal.results.report.words.TextTable;
-import dev.ordeal.results.report.findings.Access;
-import dev.ordeal.results.report.findings.ChosenViolation;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

@@ -1,11 +1,11 @@
 package dev.ordeal.results.report.nodes;
 
-import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.commit.ElectionRules;
 import dev.ordeal.checker.commit.NodeFact;
+import dev.ordeal.results.report.data.RunData;
+import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.nodes.Ballots.Ballot;
 import dev.ordeal.results.report.words.Descriptions;
-import dev.ordeal.results.report.findings.ChosenViolation;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

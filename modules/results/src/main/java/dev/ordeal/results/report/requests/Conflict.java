@@ -4,9 +4,9 @@ import static dev.ordeal.results.report.words.Descriptions.code;
 
 import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.RecordedExchange;
+import dev.ordeal.results.report.requests.RowValues.Cell;
 import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.words.Lists;
-import dev.ordeal.results.report.requests.RowValues.Cell;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.ordeal.results.report.requests;
 
-import dev.ordeal.results.report.data.RunData;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.history.Operation;
@@ -9,9 +8,10 @@ import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.RecordedExchange;
-import dev.ordeal.results.report.words.Lists;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.timeline.Timeline;
+import dev.ordeal.results.report.words.Lists;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

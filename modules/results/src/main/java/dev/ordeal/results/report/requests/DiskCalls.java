@@ -1,8 +1,8 @@
 package dev.ordeal.results.report.requests;
 
-import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.RecordedDisks.DiskCall;
+import dev.ordeal.results.report.data.RunData;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

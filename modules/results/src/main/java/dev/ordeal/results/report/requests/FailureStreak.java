@@ -1,15 +1,15 @@
 package dev.ordeal.results.report.requests;
 
-import dev.ordeal.results.report.data.RunData;
 import static dev.ordeal.results.report.words.Descriptions.at;
 
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.results.record.RecordedExchange;
-import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.timeline.Timeline;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;

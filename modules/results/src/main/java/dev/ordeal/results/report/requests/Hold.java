@@ -1,7 +1,7 @@
 package dev.ordeal.results.report.requests;
 
-import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.timeline.Timeline;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

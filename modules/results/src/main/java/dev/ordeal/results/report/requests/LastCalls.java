@@ -4,8 +4,8 @@ import static dev.ordeal.results.report.words.Descriptions.at;
 
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.RecordedExchange;
-import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.findings.ChosenViolation;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

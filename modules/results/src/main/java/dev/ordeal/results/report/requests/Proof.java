@@ -1,17 +1,17 @@
 package dev.ordeal.results.report.requests;
 
-import dev.ordeal.results.report.data.RunData;
 import static dev.ordeal.results.report.words.Descriptions.code;
 
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.TestedCause;
 import dev.ordeal.results.record.TestedCause.Change;
-import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.timeline.FaultWords;
 import dev.ordeal.results.report.timeline.Timeline;
 import dev.ordeal.results.report.timeline.TriggerEvent;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,9 +1,9 @@
 package dev.ordeal.results.report.requests;
 
-import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RecordedExchange;
+import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.requests.CallWeights.Weight;
 import java.util.ArrayList;
 import java.util.Collections;

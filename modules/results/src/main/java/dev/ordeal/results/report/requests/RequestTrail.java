@@ -1,9 +1,9 @@
 package dev.ordeal.results.report.requests;
 
-import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.TestedCause;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package dev.ordeal.results.report.requests;
 
-import dev.ordeal.results.report.findings.ChosenViolation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
@@ -9,6 +8,7 @@ import dev.ordeal.checker.OffendingRows;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.words.TextTable;
 import java.util.ArrayList;

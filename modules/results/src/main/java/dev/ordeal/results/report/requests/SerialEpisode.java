@@ -1,6 +1,5 @@
 package dev.ordeal.results.report.requests;
 
-import dev.ordeal.results.report.data.RunData;
 import static dev.ordeal.results.report.words.Descriptions.code;
 
 import dev.ordeal.applicationchecks.serial.Anomaly;
@@ -10,6 +9,7 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.events.EpisodeRecord;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.timeline.FaultWords;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.util.List;

@@ -2,8 +2,8 @@ package dev.ordeal.results.report.requests;
 
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.RecordedExchange;
-import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.timeline.TriggerEvent;
+import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.trace.Span;
 import java.util.List;
 import java.util.Objects;

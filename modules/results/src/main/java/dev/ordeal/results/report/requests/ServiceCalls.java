@@ -1,11 +1,11 @@
 package dev.ordeal.results.report.requests;
 
-import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.record.RecordedMessage;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.trace.Span;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,9 +1,9 @@
 package dev.ordeal.results.report.requests;
 
-import dev.ordeal.results.report.data.RunData;
 import static dev.ordeal.results.report.words.Descriptions.span;
 
 import dev.ordeal.checker.history.Operation;
+import dev.ordeal.results.report.data.RunData;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;

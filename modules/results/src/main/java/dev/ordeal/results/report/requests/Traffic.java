@@ -1,10 +1,9 @@
 package dev.ordeal.results.report.requests;
 
-import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.checker.history.Operation;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.trace.Span;
 import java.util.List;
-import java.util.stream.Stream;
 import java.util.stream.Stream;
 
 /// The requests of a run's clients, and the calls between its services.

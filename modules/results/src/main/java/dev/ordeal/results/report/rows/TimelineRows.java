@@ -1,9 +1,5 @@
 package dev.ordeal.results.report.rows;
 
-import dev.ordeal.results.report.nodes.LateArrival;
-import dev.ordeal.results.report.nodes.MessageTexts;
-import dev.ordeal.results.report.nodes.MessageDiagram;
-import dev.ordeal.results.report.nodes.MessageChoice;
 import static dev.ordeal.results.report.words.Descriptions.count;
 import static dev.ordeal.results.report.words.Descriptions.cut;
 
@@ -19,6 +15,10 @@ import dev.ordeal.results.record.RecordedMessages;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.findings.Findings;
+import dev.ordeal.results.report.nodes.LateArrival;
+import dev.ordeal.results.report.nodes.MessageChoice;
+import dev.ordeal.results.report.nodes.MessageDiagram;
+import dev.ordeal.results.report.nodes.MessageTexts;
 import dev.ordeal.results.report.timeline.Disturbance;
 import dev.ordeal.results.report.timeline.Timeline;
 import dev.ordeal.results.trace.Span;

@@ -1,8 +1,5 @@
 package dev.ordeal.results.report.summary;
 
-import dev.ordeal.results.report.cause.Explanation;
-import dev.ordeal.results.report.cause.Cause;
-import dev.ordeal.results.report.requests.RequestReport;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.ordeal.applicationchecks.serial.Anomaly;
 import dev.ordeal.checker.Evidence;
@@ -13,13 +10,16 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.StoredJson;
-import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.cause.Cause;
+import dev.ordeal.results.report.cause.Explanation;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.findings.NamedInSentence;
 import dev.ordeal.results.report.requests.RequestLanes;
+import dev.ordeal.results.report.requests.RequestReport;
 import dev.ordeal.results.report.requests.RowTable;
 import dev.ordeal.results.report.requests.SerialEpisode;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

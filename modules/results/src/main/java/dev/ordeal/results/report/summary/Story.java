@@ -1,10 +1,5 @@
 package dev.ordeal.results.report.summary;
 
-import dev.ordeal.results.record.Secrets;
-import dev.ordeal.results.report.cause.Explanation;
-import dev.ordeal.results.report.requests.RequestTrail;
-import dev.ordeal.results.report.nodes.MessageTexts;
-import java.util.Optional;
 import static dev.ordeal.results.report.words.Descriptions.at;
 import static dev.ordeal.results.report.words.Descriptions.what;
 
@@ -16,16 +11,21 @@ import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RecordedMessage;
 import dev.ordeal.results.record.RunFacts;
-import dev.ordeal.results.report.words.Descriptions;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.cause.Explanation;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.nodes.LateArrival;
+import dev.ordeal.results.report.nodes.MessageTexts;
 import dev.ordeal.results.report.nodes.NodeStates;
+import dev.ordeal.results.report.requests.RequestTrail;
 import dev.ordeal.results.report.timeline.Timeline;
+import dev.ordeal.results.report.words.Descriptions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// Summarizes the [chosen violation][ChosenViolation] of a run in about a dozen lines, in the order of time: the strikes and their

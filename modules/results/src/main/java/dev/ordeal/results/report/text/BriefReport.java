@@ -1,7 +1,5 @@
 package dev.ordeal.results.report.text;
 
-import dev.ordeal.results.record.Secrets;
-import dev.ordeal.results.report.cause.Explanation;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.commit.NodeFact;
@@ -10,16 +8,18 @@ import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.RunFacts;
-import dev.ordeal.results.report.words.Lists;
+import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.cause.Cause;
+import dev.ordeal.results.report.cause.Explanation;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.nodes.LogExcerpt;
 import dev.ordeal.results.report.nodes.NodeReport;
 import dev.ordeal.results.report.requests.SerialColumns;
-import dev.ordeal.results.report.cause.Cause;
 import dev.ordeal.results.report.summary.FindingCard;
 import dev.ordeal.results.report.summary.Summary;
+import dev.ordeal.results.report.words.Lists;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -1,8 +1,8 @@
 package dev.ordeal.results.report.timeline;
 
 import dev.ordeal.checker.commit.NodeEvent;
-import dev.ordeal.results.report.words.Lists;
 import dev.ordeal.results.report.timeline.NodeTimelines.Span;
+import dev.ordeal.results.report.words.Lists;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.LongStream;

@@ -1,10 +1,10 @@
 package dev.ordeal.results.report.findings;
 
-import dev.ordeal.results.report.text.BriefReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.report.LoggedRun;
 import dev.ordeal.results.report.ReportedRun;
+import dev.ordeal.results.report.text.BriefReport;
 import dev.ordeal.results.report.text.TextReport;
 import java.io.IOException;
 import java.nio.file.Path;

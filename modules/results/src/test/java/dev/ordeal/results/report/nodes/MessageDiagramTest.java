@@ -1,8 +1,5 @@
 package dev.ordeal.results.report.nodes;
 
-import dev.ordeal.results.report.rows.TimelineRows;
-import dev.ordeal.results.report.summary.Story;
-import dev.ordeal.results.report.text.TextReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.record.RunDirectory;
@@ -10,7 +7,10 @@ import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.SampleRun;
 import dev.ordeal.results.report.TinyRun;
+import dev.ordeal.results.report.rows.TimelineRows;
+import dev.ordeal.results.report.summary.Story;
 import dev.ordeal.results.report.summary.StoryTest;
+import dev.ordeal.results.report.text.TextReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.ordeal.results.report.nodes;
 
-import dev.ordeal.results.report.text.TextReport;
-import dev.ordeal.results.report.text.BriefReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.record.TriageNotes;
 import dev.ordeal.results.report.LoggedRun;
+import dev.ordeal.results.report.text.BriefReport;
+import dev.ordeal.results.report.text.TextReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

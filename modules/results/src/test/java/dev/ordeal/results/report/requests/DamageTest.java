@@ -1,7 +1,5 @@
 package dev.ordeal.results.report.requests;
 
-import dev.ordeal.results.report.text.TextReport;
-import dev.ordeal.results.report.text.BriefReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.record.RunDirectory;
@@ -14,6 +12,8 @@ import dev.ordeal.results.record.TriageNotes;
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.TracedRun;
 import dev.ordeal.results.report.files.Markdown;
+import dev.ordeal.results.report.text.BriefReport;
+import dev.ordeal.results.report.text.TextReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dev.ordeal.results.report.requests;
 
-import dev.ordeal.results.report.text.TextReport;
-import dev.ordeal.results.report.text.BriefReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.TracedRun;
 import dev.ordeal.results.report.files.JUnitReport;
 import dev.ordeal.results.report.html.HtmlReport;
+import dev.ordeal.results.report.text.BriefReport;
+import dev.ordeal.results.report.text.TextReport;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

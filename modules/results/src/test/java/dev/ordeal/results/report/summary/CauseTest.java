@@ -1,6 +1,5 @@
 package dev.ordeal.results.report.summary;
 
-import dev.ordeal.results.report.text.TextReport;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.Evidence;
@@ -21,6 +20,7 @@ import dev.ordeal.results.report.TinyRun;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.rows.TimelineRowsTest;
 import dev.ordeal.results.report.text.BriefReport;
+import dev.ordeal.results.report.text.TextReport;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
