@@ -126,6 +126,10 @@ const char *watch_traffic(const char *arguments);
 void read_traffic(void);
 long serve_links(void);
 
+// --- dns.c: the name server of a network without a way out ---
+
+int serve_dns(void);
+
 // --- files.c: the files of a volume or a bind mount ---
 
 const char *serve_files(const char *root, const char *verb, const char *arguments);
