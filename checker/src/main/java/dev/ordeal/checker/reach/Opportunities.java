@@ -49,6 +49,7 @@ final class Opportunities {
 
     private boolean hasAnsweredSetIfAbsent;
     private boolean hasBypassedNode;
+    private final DriverEvidence driver = new DriverEvidence();
 
     /// @param outages those of the strikes that the system has felt
     /// @param idleCuts the outages during which no node tried to use the cut links
@@ -161,14 +162,20 @@ final class Opportunities {
             return;
         }
         Outage outage = latest.getValue();
-        if (call.fromNanos() >= outage.endedNanos()
-                || !hasAnsweredBefore(call, outage)
+        if (call.fromNanos() >= outage.endedNanos()) {
+            return;
+        }
+        driver.noteCall(call, outage);
+        if (!hasAnsweredBefore(call, outage)
                 || !outage.wasDecidedInIsolation(call, key.completedNanos(place))) {
             return;
         }
         boolean isRead = during.readsNewerChange(place, outage);
         if (isBypassed(key, place, outage)) {
-            hasBypassedNode |= (isRead || key.changes(place)) && outage.outlasts(call.toNanos());
+            if ((isRead || key.changes(place)) && outage.outlasts(call.toNanos())) {
+                hasBypassedNode = true;
+                driver.noteBypass(call, outage);
+            }
         } else if (givesOpportunities(outage) && isLateEnoughToCount(call, outage)) {
             if (isRead) {
                 addRead(call, outage);
@@ -206,6 +213,10 @@ final class Opportunities {
                     outage);
             return;
         }
+        calls.between(outage.inForceNanos(), outage.endedNanos())
+                .where(call -> outage.hits(call.node()))
+                .list()
+                .forEach(call -> driver.noteCall(call, outage));
         List<Call> requests =
                 calls
                         .between(outage.inForceNanos(), outage.endedNanos())
@@ -214,6 +225,9 @@ final class Opportunities {
                         .filter(call ->
                                 outage.hits(call.node()) && isLateEnoughToCount(call, outage))
                         .toList();
+        requests.stream()
+                .filter(call -> call.isServed() && !outage.isPause())
+                .forEach(call -> driver.noteBypass(call, outage));
         // One kind may need no other node, but not all of them.
         if (!outage.isPause() && requests.stream().allMatch(Call::isServed)) {
             hasBypassedNode |= !requests.isEmpty();
@@ -287,6 +301,8 @@ final class Opportunities {
                         || mayLackKind
                         || lacksRequestedCut(mistake)
                         || isHiddenByLeakyCuts(mistake)
+                        || (driver.picksItsNode()
+                                && mistake.premises().contains(Premise.CLIENTS_STAY))
                         || !holds(Premise.IS_JUDGED, mistake)
                 ? 0
                 : counts.getOrDefault(mistake, 0L);
@@ -363,7 +379,8 @@ final class Opportunities {
             case CHOOSES_OPERATIONS -> !UnprobedLoad.isIn(history);
             case IS_JUDGED -> !probing.unjudged().contains(mistake);
             case CAN_SPARE_NODE -> canSpareNode;
-            case CLIENTS_STAY -> !hasBypassedNode || isHiddenByLeakyCuts(mistake);
+            case CLIENTS_STAY ->
+                    !(hasBypassedNode || driver.picksItsNode()) || isHiddenByLeakyCuts(mistake);
             case SETS_IF_ABSENT -> hasAnsweredSetIfAbsent;
         };
     }
