@@ -142,6 +142,10 @@ int run_with_timeout(char **arguments);
 long search_and_execute(char **command);
 int exit_code(int status);
 
+// --- redirect.c: client programs that follow the addresses which the nodes advertise ---
+
+int run_client(char **arguments);
+
 // --- rootfs.c and confine.c: what keeps a node from changing its SSH host ---
 
 // Makes a new root for the caller's mount namespace, from the files of an image or, if `image` is empty, from those of the host.

@@ -9,6 +9,7 @@
 //   ordeal-helper trial       prints `ok` if this machine lets it shift clocks, and otherwise the reason
 //   ordeal-helper init …      and `timeout …` run programs in the node's own container; see init.c
 //   ordeal-helper dns         is a name server that knows no name; see dns.c
+//   ordeal-helper client …    runs a client program, and redirects its connections to the nodes; see redirect.c
 //   ordeal-helper exists PATH
 //   ordeal-helper sleep
 //
@@ -152,6 +153,7 @@ int main(int count, char **arguments) {
   if (equals(mode, "init") && count > 6) return run_node(arguments + 2);
   if (equals(mode, "timeout") && count > 3) return run_with_timeout(arguments + 2);
   if (equals(mode, "dns")) return serve_dns();
+  if (equals(mode, "client") && count > 4) return run_client(arguments + 2);
   if (equals(mode, "exists") && count > 2) return sys(faccessat, AT_FDCWD, arguments[2], 0) != 0;
   while (equals(mode, "sleep")) sleep_nanos(3600 * SECOND);
   print(2, "only Ordeal starts this program\n");

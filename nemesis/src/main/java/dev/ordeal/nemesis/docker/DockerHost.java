@@ -331,7 +331,9 @@ final class DockerHost extends PublishedHost<String> {
         // The file belongs to the current user, although the container's root opens it.
         Path log = directory(node).resolve("node.log");
         ClusterException.attempt("make " + log + " anew", () -> Files.createFile(log));
-        addresses.put(node, site().networks.address(addresses.size()));
+        String ip = site().networks.address(addresses.size());
+        addresses.put(node, ip);
+        mapForClients(node, ip);
     }
 
     /// The user of the image does not exist on this machine, so the node's files are opened to all.

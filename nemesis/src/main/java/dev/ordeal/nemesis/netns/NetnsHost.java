@@ -97,6 +97,7 @@ final class NetnsHost extends LocalHost {
         makeDirectory(node);
         network().add(node.name(), ip(node), services.alias(node).orElse(""));
         machines.add(node);
+        mapForClients(node, ip(node));
         reachLinks();
     }
 

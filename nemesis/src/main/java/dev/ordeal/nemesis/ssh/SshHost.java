@@ -213,6 +213,7 @@ final class SshHost extends PublishedHost<RemoteProgram> {
         site.files.upload(List.of("data"));
         noteMonotonicClock(node, site);
         sites.put(node, site);
+        mapForClients(node, Machine.ipOf(numberOf(node)));
         applyLinkFaults();
     }
 

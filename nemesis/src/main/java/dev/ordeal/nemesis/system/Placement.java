@@ -57,6 +57,12 @@ public record Placement(
         return of(of(addresses, "node", node), "port", port);
     }
 
+    /// Returns where a client on this machine reaches an address that a node has advertised, such as `10.0.0.2:6379` or `n2:6379`.
+    /// Any other address is returned as it is.
+    public Address findReachable(Address advertised) {
+        return AddressMap.in(directory.resolveSibling("")).findReachable(advertised);
+    }
+
     public Address listen(String port) {
         return of(listen, "port", port);
     }

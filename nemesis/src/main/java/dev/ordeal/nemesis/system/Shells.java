@@ -15,6 +15,11 @@ public interface Shells {
     /// A machine that reaches all nodes, and that no fault hits.
     Shell clientShell();
 
+    /// Returns how to start a client program on this machine, so that it can follow the addresses that the nodes advertise.
+    default Shell.Job adaptClientProgram(Shell.Job program) {
+        return program;
+    }
+
     /// The addresses and directories of a node, as commands on these machines reach them.
     Placement seenByCommands(NodeId node);
 }

@@ -61,8 +61,11 @@ public abstract class PublishedHost<T> implements NodeHost {
 
     private final Map<NodeId, Function<Placement, Launch>> overrides = new ConcurrentHashMap<>();
 
+    private final ClientNetwork clientNetwork;
+
     protected PublishedHost(ClusterSpec spec) {
         this.spec = spec;
+        this.clientNetwork = new ClientNetwork(spec);
         this.services = spec.services();
     }
 
@@ -120,6 +123,18 @@ public abstract class PublishedHost<T> implements NodeHost {
         return Objects.requireNonNull(published.get(node)).entrySet().stream()
                 .filter(port -> !unprotected.contains(port.getKey()))
                 .collect(toMap(Map.Entry::getValue, port -> inside.address(port.getKey())));
+    }
+
+    /// Tells clients where they reach a node that has an address of its own. Call it when the node's directory exists.
+    protected final void mapForClients(NodeId node, String ip) {
+        List<String> names =
+                Stream.concat(Stream.of(node.name()), services.alias(node).stream()).toList();
+        clientNetwork.add(ip, names, findClientRoutes(node));
+    }
+
+    @Override
+    public final Shell.Job adaptClientProgram(Shell.Job program) {
+        return clientNetwork.adapt(program);
     }
 
     protected final Path directory(NodeId node) {
