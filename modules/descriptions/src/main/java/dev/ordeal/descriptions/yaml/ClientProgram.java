@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.RunThreads;
 import dev.ordeal.nemesis.cluster.logs.Assertions;
 import dev.ordeal.nemesis.process.ChildProcesses;
+import dev.ordeal.nemesis.system.Shell;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -57,12 +58,13 @@ final class ClientProgram implements AutoCloseable {
     private static final Duration RESTART_PAUSE = Duration.ofMillis(500);
     private static final Duration FAREWELL = Duration.ofSeconds(1);
 
+    /// The user's command, for messages.
     private final List<String> command;
-    private final Path here;
-    private final Path log;
 
-    /// In place of those of this process.
-    private final Map<String, String> variables;
+    /// What is started. Its variables replace those of this process.
+    private final Shell.Job job;
+
+    private final Path log;
 
     private final AtomicLong ids = new AtomicLong();
     private final ChildProcesses children = ChildProcesses.open();
@@ -77,13 +79,12 @@ final class ClientProgram implements AutoCloseable {
 
     /// @param log receives its standard error, and lines on its standard output that are not responses
     ClientProgram(List<String> command, Path here, Path log) {
-        this(command, here, log, System.getenv());
+        this(command, new Shell.Job(command, System.getenv(), here), log);
     }
 
-    ClientProgram(List<String> command, Path here, Path log, Map<String, String> variables) {
-        this.variables = variables;
+    ClientProgram(List<String> command, Shell.Job job, Path log) {
         this.command = command;
-        this.here = here;
+        this.job = job;
         this.log = log;
     }
 
@@ -202,10 +203,11 @@ final class ClientProgram implements AutoCloseable {
             running.over("the client program was silent for " + SILENCE.toSeconds() + " s");
         }
         try {
-            ProcessBuilder builder = new ProcessBuilder(command).directory(here.toFile());
-            if (!variables.equals(System.getenv())) {
+            ProcessBuilder builder =
+                    new ProcessBuilder(job.command()).directory(job.directory().toFile());
+            if (!job.environment().equals(System.getenv())) {
                 builder.environment().clear();
-                builder.environment().putAll(variables);
+                builder.environment().putAll(job.environment());
             }
             builder.environment().putAll(Assertions.variables(log.resolveSibling("")));
             running = new Running(children.start(builder.redirectError(appendTo(log.toFile()))));

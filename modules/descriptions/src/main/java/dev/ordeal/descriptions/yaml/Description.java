@@ -183,7 +183,7 @@ final class Description {
         tls = TlsSection.read(all, here);
         tls.requireAmong(all, portNames());
 
-        load = new LoadDescription(all, here, clientServices(), needsClient);
+        load = new LoadDescription(all, commands, clientServices(), portNames(), needsClient);
         Optional<Section> log = all.section("log");
         logRules = log.map(Description::logRules).orElse(LogRules.USUAL);
         transferLines = log.map(Description::transferLines).orElse(List.of());

@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.system.Systems;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,7 +36,7 @@ final class LoadDescription {
     final String clientOf;
 
     /// The command of the client program, which runs in the folder of the file.
-    final List<String> client;
+    final List<Template> client;
 
     final Operations operations;
     final @Nullable Tests tests;
@@ -46,13 +47,26 @@ final class LoadDescription {
     final Claims claims;
 
     /// @param clientServices the names of the services with a client port
-    LoadDescription(Section all, Path here, List<String> clientServices, boolean needsClient) {
+    /// @param ports the names of the ports that placeholders may use
+    LoadDescription(
+            Section all,
+            UserCommands commands,
+            List<String> clientServices,
+            Collection<String> ports,
+            boolean needsClient) {
+        Path here = commands.here;
         this.all = all;
         clientOf = all.optionalText("client_of").orElse("");
         if (needsClient && clientOf.isEmpty() && !bringsLoad()) {
             all.require("client");
         }
-        client = Template.program(all.optionalTexts("client").orElse(List.of()));
+        client =
+                all.optionalTexts("client").orElse(List.of()).stream()
+                        .map(word -> commands.settings.fill(all, "client", word))
+                        .map(word ->
+                                Template.read(
+                                        all, "client", word, here, ports, /* forLeader= */ false))
+                        .toList();
         if (!clientOf.isEmpty() && !hasKnownClient()) {
             all.problem(
                     "client_of",

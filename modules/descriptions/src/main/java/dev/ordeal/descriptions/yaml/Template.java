@@ -234,7 +234,7 @@ final class Template {
         return node.equals(place.id()) ? place.listen(port) : place.address(node, port);
     }
 
-    /// The command of a client or a check, whose only placeholder is `{java}`.
+    /// The command of a check or of `install`, whose only placeholder is `{java}`.
     static List<String> program(List<String> words) {
         return words.stream().map(word -> word.replace("{java}", JAVA)).toList();
     }

@@ -94,6 +94,12 @@ final class UserCommands {
         secrets.addText(exit.errors());
     }
 
+    /// See [Shells#adaptClientProgram].
+    Shell.Job adaptClientProgram(Shell.Job program) {
+        Shells cluster = shells;
+        return cluster == null ? program : cluster.adaptClientProgram(program);
+    }
+
     Shell clientShell() {
         Shells cluster = shells;
         return cluster == null ? LocalShell.PLAIN : cluster.clientShell();

@@ -41,6 +41,7 @@ import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.RunPreferences;
 import dev.ordeal.nemesis.system.RunsCommands;
 import dev.ordeal.nemesis.system.Services;
+import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.nemesis.system.Shells;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -448,7 +449,10 @@ class YamlSystem extends DescribedSystem
                 .map(launch -> launch.start().stream().map(Template::text).toList())
                 .flatMap(start -> missing("start", start).stream())
                 .findFirst()
-                .or(() -> missing("client", description.load.client));
+                .or(() ->
+                        missing(
+                                "client",
+                                description.load.client.stream().map(Template::text).toList()));
     }
 
     private Optional<String> missing(String key, List<String> command) {
@@ -617,12 +621,13 @@ class YamlSystem extends DescribedSystem
     private synchronized ClientProgram program(Placement node) {
         if (program == null) {
             Path log = node.directory().resolveSibling("client.log");
+            List<String> command = Template.command(description.load.client, node, node);
             Map<String, String> variables =
                     ProgramWithStreams.isNeeded() && description.inherit != null
-                            ? Variables.of(
-                                    this, System.getenv(), description.load.client.getFirst())
+                            ? Variables.of(this, System.getenv(), command.getFirst())
                             : description.commands.withExported(System.getenv());
-            program = new ClientProgram(description.load.client, description.here, log, variables);
+            Shell.Job job = new Shell.Job(command, variables, description.here);
+            program = new ClientProgram(command, description.commands.adaptClientProgram(job), log);
         }
         return program;
     }
