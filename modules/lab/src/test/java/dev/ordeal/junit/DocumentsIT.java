@@ -116,7 +116,6 @@ final class DocumentsIT {
 
     @Execution(ExecutionMode.CONCURRENT)
     @Test
-    @Tag("landing")
     void nodesThatRanAlreadyRunAfterwards() throws Exception {
         needsPython();
         carryOut("reference/attach.md");

@@ -3,11 +3,9 @@ package dev.ordeal.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
-import org.junit.jupiter.api.Tag;
 import org.testcontainers.junit.jupiter.Testcontainers;
 
 /// The manual's chaos test with Testcontainers. `.ci/run` provides Docker, and counts a skipped test as a failure.
-@Tag("landing")
 @Testcontainers(disabledWithoutDocker = true)
 final class RaftClusterIT {
     @OrdealTest(seeds = 1)

@@ -10,12 +10,14 @@ import dev.ordeal.workloads.mutants.MutantRun.Setting;
 import dev.ordeal.workloads.plan.Scenario;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the check of availability with whole runs of the [MutantStore], which is a Raft without PreVote.
+@Tag("landing")
 final class HangsTest {
     private static final long SECOND = 1_000_000_000L;
 

@@ -10,10 +10,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("landing")
 final class ArrivalListTest {
     /// Draws operations of all workloads, with all kinds of text, with retries, and with arguments that only other jars use.
     private static List<Arrival> draw(int count) {

@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -71,7 +70,6 @@ final class ExamplesIT {
     /// Its followers forward writes, so the last writer is not its primary, and their clients time out only after a strike has ended.
     @Execution(ExecutionMode.CONCURRENT)
     @Test
-    @Tag("landing")
     void theFixedExampleGetsItsOpportunitiesAndWaitsForAFailoverOnlyOnce() throws IOException {
         assumePrograms("python3");
         LinuxCluster.whyNot().ifPresent(Assumptions::abort);

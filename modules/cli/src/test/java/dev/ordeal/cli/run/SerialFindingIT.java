@@ -4,12 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// A real search with nothing but the serial check, and the retests of its finding.
-@Tag("landing")
 final class SerialFindingIT {
     private static final String RETEST = "retest DIR/race.json --results DIR/results";
 

@@ -17,10 +17,12 @@ import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares the search for repeated appends with trying all orders, and on longer histories with the general search.
+@Tag("landing")
 class AppendSearchTest {
     private static final int HISTORIES = Boolean.getBoolean("ordeal.nightly") ? 200_000 : 3_000;
 

@@ -15,10 +15,12 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Compares each general search with trying all orders. The models are random automata without hints, in which an operation often changes
 /// nothing in most states but does in one. So guesses about them go wrong.
+@Tag("landing")
 class GeneralSearchesTest {
     private static final int HISTORIES = Boolean.getBoolean("ordeal.nightly") ? 500_000 : 8_000;
     private static final int STATES = 4;
