@@ -231,7 +231,7 @@ public final class Histories {
             for (int read = in.read(some); read >= 0; read = in.read(some)) {
                 head.append(some, 0, read);
                 if (head.length() >= limit) {
-                    if (limit >= MAX_SNIFFED || hasFirstLines(head)) {
+                    if (limit >= MAX_SNIFFED || hasEnoughLinesToSniff(head)) {
                         break;
                     }
                     limit *= 2;
@@ -243,7 +243,7 @@ public final class Histories {
         }
     }
 
-    private static boolean hasFirstLines(StringBuilder head) {
+    private static boolean hasEnoughLinesToSniff(StringBuilder head) {
         return head.toString().lines().skip(SNIFFED_LINES).findAny().isPresent();
     }
 

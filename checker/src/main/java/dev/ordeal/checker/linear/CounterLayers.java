@@ -19,9 +19,9 @@ final class CounterLayers {
 
     /// The penalty for an addition with an unknown outcome, and what each mean latency since its invocation adds, up to an age from which
     /// on only a wide beam tries all of them.
-    private static final double UNCERTAINTY = 2;
+    private static final double UNKNOWN_OUTCOME_PENALTY = 2;
 
-    private static final double AGING = 1;
+    private static final double PENALTY_PER_LATENCY = 1;
     private static final double OLD_AGE = 3;
 
     private static final int LAYER_WORK = 500;
@@ -34,7 +34,10 @@ final class CounterLayers {
     private final CounterOdds odds;
     private final CounterCeilings ceilings;
     private final Budget budget;
-    private final int[] optional;
+
+    /// The additions with an unknown outcome, in the order of their invocations.
+    private final int[] optionalAdditions;
+
     private long work;
 
     /// The layer that is being built, with a hash table of it.
@@ -45,9 +48,9 @@ final class CounterLayers {
     private double margin;
 
     /// For the prefix that is being extended: the counts that its open reads wait for, and the highest count that it may reach.
-    private final long[] wanted = new long[Long.SIZE];
+    private final long[] wantedCounts = new long[Long.SIZE];
 
-    private int wantedCount;
+    private int wantedLength;
     private long ceiling;
 
     CounterLayers(
@@ -64,7 +67,7 @@ final class CounterLayers {
         this.odds = odds;
         this.budget = budget;
         ceilings = new CounterCeilings(ops, deadlines);
-        optional =
+        optionalAdditions =
                 IntStream.range(0, part.size())
                         .filter(i -> !part.required(i) && ops.amount(i) != 0)
                         .toArray();
@@ -115,7 +118,7 @@ final class CounterLayers {
         int count = open.additions().length + open.reads().length;
         budget.steps(open.additions().length + 1L);
         work += 2L * count;
-        wantedCount = 0;
+        wantedLength = 0;
         ceiling = ceilings.maxCount(prefix.level);
         return examine(prefix, open.additions()) + examine(prefix, open.reads()) - prefix.penalty;
     }
@@ -126,7 +129,7 @@ final class CounterLayers {
             if (prefix.contains(slots.of(i))) {
                 score += odds.weigh(i);
             } else if (ops.isObserver(i)) {
-                wanted[wantedCount++] = ops.countBefore(i);
+                wantedCounts[wantedLength++] = ops.countBefore(i);
                 long limit = ops.countBefore(i) + (ops.fits(i, prefix.count) ? ops.amount(i) : 0);
                 ceiling = ops.onlyGrows() ? Math.min(ceiling, limit) : ceiling;
             }
@@ -138,28 +141,31 @@ final class CounterLayers {
         for (int a = 0; a < open.additions().length; a++) {
             int addition = open.additions()[a];
             if (!parent.contains(slots.of(addition))
-                    && (open.rivals()[a] & ~parent.done) == 0
+                    && (open.earlierEquals()[a] & ~parent.done) == 0
                     && canFollow(parent, addition)) {
                 addChild(parent, addition, score + odds.weigh(addition), 0);
             }
         }
     }
 
-    private void addOptional(CounterPrefix parent, double score, int maxOldOnes) {
-        int found = Arrays.binarySearch(optional, deadlines.countInvoked(parent.level));
-        int oldOnes = 0;
-        for (int o = (found < 0 ? ~found : found) - 1; o >= 0 && oldOnes < maxOldOnes; o--) {
-            int addition = optional[o];
+    private void addOptional(CounterPrefix parent, double score, int maxOldAdditions) {
+        int found = Arrays.binarySearch(optionalAdditions, deadlines.countInvoked(parent.level));
+        int oldAdditions = 0;
+        for (int o = (found < 0 ? ~found : found) - 1;
+                o >= 0 && oldAdditions < maxOldAdditions;
+                o--) {
+            int addition = optionalAdditions[o];
             work++;
             if (parent.used.get(addition)) {
                 continue;
             }
             double age = odds.computeAge(addition);
-            oldOnes += age > OLD_AGE ? 1 : 0;
+            oldAdditions += age > OLD_AGE ? 1 : 0;
             if (canFollow(parent, addition)
                     && parent.usedSum + ops.amount(addition)
                             <= ceilings.maxUncertainSum(parent.level)) {
-                double penalty = UNCERTAINTY + AGING * Math.min(age, OLD_AGE);
+                double penalty =
+                        UNKNOWN_OUTCOME_PENALTY + PENALTY_PER_LATENCY * Math.min(age, OLD_AGE);
                 addChild(parent, addition, score - penalty, penalty);
             }
         }
@@ -172,8 +178,8 @@ final class CounterLayers {
     private void addChild(CounterPrefix parent, int addition, double score, double penalty) {
         long amount = ops.amount(addition);
         boolean mayAllowReads = addition == deadlines.due(parent.level);
-        for (int w = 0; w < wantedCount; w++) {
-            mayAllowReads |= wanted[w] == parent.count + amount;
+        for (int w = 0; w < wantedLength; w++) {
+            mayAllowReads |= wantedCounts[w] == parent.count + amount;
         }
         if (!mayAllowReads && score < bestScore - margin) {
             return;

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 /// odds. They only decide what is tried first.
 final class CounterOdds {
     /// The error of the estimated time, in levels.
-    private static final double BLUR = 3;
+    private static final double TIME_ERROR = 3;
 
     /// Measured corrections to the weight of an addition, and to that of an answer if the counter only grows.
     private static final double TIME_FACTOR = 1.2;
@@ -105,7 +105,7 @@ final class CounterOdds {
 
     /// A smooth maximum of a number of levels and zero.
     private static double keepPositive(double levels) {
-        return (levels + Math.sqrt(levels * levels + BLUR * BLUR)) / 2;
+        return (levels + Math.sqrt(levels * levels + TIME_ERROR * TIME_ERROR)) / 2;
     }
 
     /// The time since the invocation of an operation, in mean latencies.

@@ -9,10 +9,10 @@ final class CounterSlots {
 
     /// The required operations that are open at a level.
     ///
-    /// @param rivals for each addition, the slots of equal ones that return earlier, and so can always be placed before it
+    /// @param earlierEquals for each addition, the slots of equal ones that return earlier, and so can always be placed before it
     // Never compared.
     @SuppressWarnings("ArrayRecordComponent")
-    record Open(int level, int[] additions, long[] rivals, int[] reads) {}
+    record Open(int level, int[] additions, long[] earlierEquals, int[] reads) {}
 
     private final CounterOps ops;
     private final Deadlines deadlines;
@@ -50,13 +50,13 @@ final class CounterSlots {
     Open listOpen(int level) {
         Open open = cache[level % CACHED_LEVELS];
         if (open == null || open.level != level) {
-            open = sortOut(level, deadlines.listOverlapping(level, level + 1));
+            open = splitReadsFromAdditions(level, deadlines.listOverlapping(level, level + 1));
             cache[level % CACHED_LEVELS] = open;
         }
         return open;
     }
 
-    private Open sortOut(int level, int[] operations) {
+    private Open splitReadsFromAdditions(int level, int[] operations) {
         int[] additions = new int[operations.length];
         int[] reads = new int[operations.length];
         int additionCount = 0;
@@ -69,15 +69,15 @@ final class CounterSlots {
             }
         }
         additions = Arrays.copyOf(additions, additionCount);
-        long[] rivals = new long[additionCount];
+        long[] earlierEquals = new long[additionCount];
         for (int a = 0; a < additionCount; a++) {
             for (int other : additions) {
                 if (ops.areEqual(additions[a], other)
                         && deadlines.levelOf(other) < deadlines.levelOf(additions[a])) {
-                    rivals[a] |= slots[other];
+                    earlierEquals[a] |= slots[other];
                 }
             }
         }
-        return new Open(level, additions, rivals, Arrays.copyOf(reads, readCount));
+        return new Open(level, additions, earlierEquals, Arrays.copyOf(reads, readCount));
     }
 }

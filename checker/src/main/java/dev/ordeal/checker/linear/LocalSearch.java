@@ -103,8 +103,8 @@ final class LocalSearch implements Resumable {
 
     private void endAttempt(RepairWindow window) {
         window.save();
-        if (window.countFaults() == 0) {
-            explained = window.end();
+        if (window.countConflicts() == 0) {
+            explained = window.endLevel();
             intact = explained;
             attempts = 0;
             restarts = explained > furthest ? 0 : restarts;

@@ -43,7 +43,8 @@ final class Obstacles {
     /// @return by value
     int[] computeDeadlines(int[] values, int[] addTo) {
         rules.sort(Comparator.comparingInt(Rule::addedBefore));
-        // Doubled and odd, so that a search never finds one, and equal times do not matter.
+        // The limits are odd and the searched keys even, so the binary search never hits a limit.
+        // It then returns the insertion point, which is well defined also among equal limits.
         long[] limits = rules.stream().mapToLong(rule -> 2L * rule.addedBefore - 1).toArray();
         int[] byKey = Part.sorted(IntStream.range(0, rules.size()), r -> rules.get(r).aboveKey);
         MinimumTree applying = new MinimumTree(rules.size());

@@ -38,7 +38,7 @@ public final class PossibleStates implements Resumable {
         /// The slots of the open operations that may have taken effect on the way to it.
         final BitSet after = new BitSet();
 
-        /// Where the open operations lead from it, once it has been expanded; without those that leave it as it is.
+        /// The transitions from this state to others by the open operations. They are listed when the state is expanded.
         final List<Edge> edges = new ArrayList<>();
 
         boolean isExpanded;

@@ -4,14 +4,14 @@ import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.graph.Ints;
 import java.util.SplittableRandom;
 
-/// One attempt to remove all faults from a [RepairWindow]. It draws a fault, and moves a change that can take effect at the same time.
-/// A move that makes things a little worse is sometimes accepted, as in simulated annealing, and faults gain weight while they last
+/// One attempt to remove all conflicts from a [RepairWindow]. It draws a conflict, and moves a change that can take effect at the same time.
+/// A move that makes things a little worse is sometimes accepted, as in simulated annealing, and conflicts gain weight while they last
 /// (Morris, *The breakout method for escaping from local minima*, 1993).
 final class Repair {
     /// A move that adds this much weight is accepted with the probability 1/e.
     private static final double TEMPERATURE = 0.22;
 
-    private static final int MOVES_BETWEEN_STRESS = 100;
+    private static final int MOVES_BETWEEN_RAISES = 100;
     private static final int MOVE_WORK = 20;
 
     /// One in so many moves is an exchange of two changes, and one in so many drawn changes has an unknown outcome.
@@ -19,7 +19,7 @@ final class Repair {
 
     private static final int OPTIONAL_ODDS = 16;
 
-    /// The draws for finding a change that is open at a level. The last one counts anyway, since a cause can be earlier than its fault.
+    /// The draws for finding a change that is open at a level. The last one counts anyway, since a cause can be earlier than its conflict.
     private static final int MAX_DRAWS = 8;
 
     private final RepairWindow window;
@@ -52,27 +52,27 @@ final class Repair {
 
     /// Goes on until the work has reached a limit, and returns whether the attempt has ended, with or without success.
     boolean proceed(long workLimit) {
-        for (; movesLeft > 0 && window.countFaults() > 0; movesLeft--) {
+        for (; movesLeft > 0 && window.countConflicts() > 0; movesLeft--) {
             if (transitions.work() >= workLimit) {
                 return false;
             }
             budget.step();
             transitions.addWork(MOVE_WORK);
-            if (movesLeft % MOVES_BETWEEN_STRESS == 1) {
-                window.stressFaults();
+            if (movesLeft % MOVES_BETWEEN_RAISES == 1) {
+                window.raiseConflictWeights();
             }
-            tryMove(window.fault(random.nextInt(window.countFaults())));
+            tryMove(window.conflictAt(random.nextInt(window.countConflicts())));
         }
         return true;
     }
 
-    private void tryMove(int fault) {
-        int level = drawLevel(fault, window.end() - 1);
-        boolean movesFault = fault < window.countChanges() && random.nextInt(3) == 0;
-        int change = movesFault ? fault : drawChange(level);
+    private void tryMove(int conflict) {
+        int level = drawLevel(conflict, window.endLevel() - 1);
+        boolean movesConflict = conflict < window.countChanges() && random.nextInt(3) == 0;
+        int change = movesConflict ? conflict : drawChange(level);
         double tolerance = -TEMPERATURE * StrictMath.log(1 - random.nextDouble());
         if (random.nextInt(EXCHANGE_ODDS) == 0) {
-            int other = drawChange(Math.min(window.end() - 1, window.levelOf(change)));
+            int other = drawChange(Math.min(window.endLevel() - 1, window.levelOf(change)));
             window.tryExchange(change, other, tolerance);
         } else {
             int target =
@@ -87,8 +87,8 @@ final class Repair {
         if (!window.isOptional(change)) {
             return drawLevel(change, window.lastLevel(change));
         }
-        boolean isDropped = window.levelOf(change) < window.end() && random.nextBoolean();
-        return isDropped ? window.lastLevel(change) : drawLevel(change, window.end() - 1);
+        boolean isDropped = window.levelOf(change) < window.endLevel() && random.nextBoolean();
+        return isDropped ? window.lastLevel(change) : drawLevel(change, window.endLevel() - 1);
     }
 
     private int drawLevel(int operation, int limit) {

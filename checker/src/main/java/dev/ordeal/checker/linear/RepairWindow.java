@@ -5,24 +5,25 @@ import dev.ordeal.checker.history.History;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 
-/// A section of a [Timetable] whose changes can be moved. It knows its *faults*: the changes that the model refuses at their places, and
+/// A section of a [Timetable] whose changes can be moved. It knows its *conflicts*: the changes that the model refuses at their places, and
 /// the reads that return in it and fit no state. A refused change leaves the state as it is.
 ///
+/// A *level* is the time just before a return (see [Deadlines]), and a *place* is a position in the order of the changes.
 /// Its operations have numbers of their own, first the changes and then the reads. A change whose level is behind the window has no place.
 /// A move is first played in a trial order, from the first place that differs until the state is the same as before.
 final class RepairWindow {
-    /// The weight of a fault at first, and what [#stressFaults] adds.
-    static final double FAULT_WEIGHT = 1;
+    /// The weight of a conflict at first, and what [#raiseConflictWeights] adds.
+    static final double CONFLICT_WEIGHT = 1;
 
-    private static final double STRESS = 0.3;
+    private static final double WEIGHT_RAISE = 0.3;
 
     /// The cost of using an operation with an unknown outcome. It can be added later, but hardly taken back.
-    private static final double UNCERTAINTY = 1.5;
+    private static final double UNKNOWN_OUTCOME_COST = 1.5;
 
     private final Timetable timetable;
     private final Transitions<?> transitions;
-    private final int start;
-    private final int end;
+    private final int startLevel;
+    private final int endLevel;
     private final int[] changes;
     private final WindowReads reads;
 
@@ -44,13 +45,13 @@ final class RepairWindow {
     private final int[] trialStates;
     private int length;
 
-    private final Ints faults = new Ints();
+    private final Ints conflicts = new Ints();
 
     RepairWindow(Timetable.Section section, Timetable timetable, Transitions<?> transitions) {
         this.timetable = timetable;
         this.transitions = transitions;
-        start = section.start();
-        end = section.end();
+        startLevel = section.start();
+        endLevel = section.end();
         changes = section.changes();
         reads = new WindowReads(section, timetable, transitions);
         int count = changes.length;
@@ -58,7 +59,7 @@ final class RepairWindow {
         lastLevels = new int[firstLevels.length];
         for (int o = 0; o < firstLevels.length; o++) {
             int operation = o < count ? changes[o] : section.reads()[o - count];
-            firstLevels[o] = Math.max(start, timetable.firstLevel(operation));
+            firstLevels[o] = Math.max(startLevel, timetable.firstLevel(operation));
             lastLevels[o] = timetable.lastLevel(operation);
         }
         kinds = new int[count];
@@ -66,8 +67,8 @@ final class RepairWindow {
         weights = new double[count];
         for (int c = 0; c < count; c++) {
             kinds[c] = transitions.kind(changes[c]);
-            levels[c] = Math.max(start, timetable.plannedLevel(changes[c]));
-            weights[c] = FAULT_WEIGHT;
+            levels[c] = Math.max(startLevel, timetable.plannedLevel(changes[c]));
+            weights[c] = CONFLICT_WEIGHT;
         }
         order = new int[count + 1];
         refused = new boolean[count + 1];
@@ -75,28 +76,30 @@ final class RepairWindow {
         trialRefused = new boolean[count + 1];
         trialStates = new int[count + 1];
         int[] planned =
-                Part.sorted(IntStream.range(0, count).filter(c -> levels[c] < end), c -> levels[c]);
+                Part.sorted(
+                        IntStream.range(0, count).filter(c -> levels[c] < endLevel),
+                        c -> levels[c]);
         trialOrder = Arrays.copyOf(planned, count + 1);
         states[0] = timetable.lastState();
         playTrial(0, planned.length, planned.length, Double.POSITIVE_INFINITY);
     }
 
     /// The first level behind the window.
-    int end() {
-        return end;
+    int endLevel() {
+        return endLevel;
     }
 
     int countChanges() {
         return changes.length;
     }
 
-    int countFaults() {
-        return faults.size();
+    int countConflicts() {
+        return conflicts.size();
     }
 
-    /// Returns the operation that is the fault with this index.
-    int fault(int index) {
-        return faults.get(index);
+    /// Returns the operation that is the conflict with this index.
+    int conflictAt(int index) {
+        return conflicts.get(index);
     }
 
     int firstLevel(int operation) {
@@ -119,18 +122,18 @@ final class RepairWindow {
         return firstLevels[change] <= level && level <= lastLevels[change];
     }
 
-    void stressFaults() {
-        for (int f = 0; f < faults.size(); f++) {
-            int fault = faults.get(f);
-            if (fault < changes.length) {
-                weights[fault] += STRESS;
+    void raiseConflictWeights() {
+        for (int f = 0; f < conflicts.size(); f++) {
+            int conflict = conflicts.get(f);
+            if (conflict < changes.length) {
+                weights[conflict] += WEIGHT_RAISE;
             } else {
-                reads.addWeight(fault - changes.length, STRESS);
+                reads.addWeight(conflict - changes.length, WEIGHT_RAISE);
             }
         }
     }
 
-    /// Writes the levels and the order into the timetable.
+    /// Saves the repaired order, and the planned level of each change, in the timetable.
     void save() {
         for (int c = 0; c < changes.length; c++) {
             timetable.plan(changes[c], levels[c]);
@@ -145,12 +148,12 @@ final class RepairWindow {
     /// @param fraction where it goes among the changes of that level, from 0 to less than 1
     void tryMove(int change, int level, double fraction, double tolerance) {
         int oldLevel = levels[change];
-        if (oldLevel >= end && level >= end) {
+        if (oldLevel >= endLevel && level >= endLevel) {
             return;
         }
         int oldPlace = findPlace(change);
         int place = length;
-        if (level < end) {
+        if (level < endLevel) {
             int first = countBefore(level);
             place = first + (int) (fraction * (countBefore(level + 1) - first + 1));
         }
@@ -161,7 +164,7 @@ final class RepairWindow {
             System.arraycopy(order, oldPlace + 1, trialOrder, oldPlace, place - oldPlace - 1);
             trialOrder[place - 1] = change;
         }
-        int newLength = length + (level < end ? 1 : 0) - (oldLevel < end ? 1 : 0);
+        int newLength = length + (level < endLevel ? 1 : 0) - (oldLevel < endLevel ? 1 : 0);
         int to = Math.min(newLength, Math.max(oldPlace + 1, place));
         double allowed = tolerance - setLevel(change, level);
         if (!playTrial(Math.min(oldPlace, place), to, newLength, allowed)) {
@@ -174,7 +177,7 @@ final class RepairWindow {
         int oneLevel = levels[one];
         int otherLevel = levels[other];
         if (one == other
-                || Math.min(oneLevel, otherLevel) >= end
+                || Math.min(oneLevel, otherLevel) >= endLevel
                 || !allows(one, otherLevel)
                 || !allows(other, oneLevel)) {
             return;
@@ -195,9 +198,9 @@ final class RepairWindow {
 
     /// Returns the weight that this adds by using an optional change, or removes by sparing it.
     private double setLevel(int change, int level) {
-        int uses = (level < end ? 1 : 0) - (levels[change] < end ? 1 : 0);
+        int uses = (level < endLevel ? 1 : 0) - (levels[change] < endLevel ? 1 : 0);
         levels[change] = level;
-        return isOptional(change) ? UNCERTAINTY * uses : 0;
+        return isOptional(change) ? UNKNOWN_OUTCOME_COST * uses : 0;
     }
 
     /// Returns the place of a change; the length of the order if it has none.
@@ -228,7 +231,7 @@ final class RepairWindow {
     /// adds no more weight than allowed.
     private boolean playTrial(int from, int to, int newLength, double allowed) {
         int state = states[from];
-        int level = from == 0 ? start : levels[order[from - 1]];
+        int level = from == 0 ? startLevel : levels[order[from - 1]];
         double weight = 0;
         int place = from;
         reads.beginTrial(from);
@@ -237,7 +240,7 @@ final class RepairWindow {
                 trialOrder[place] = order[place];
             }
             int change = trialOrder[place];
-            int nextLevel = place < newLength ? levels[change] : end - 1;
+            int nextLevel = place < newLength ? levels[change] : endLevel - 1;
             reads.visit(place, state, level, nextLevel);
             boolean hasConverged = place >= to && newLength == length && state == states[place];
             if (hasConverged || place == newLength) {
@@ -273,12 +276,12 @@ final class RepairWindow {
         System.arraycopy(trialStates, from + 1, states, from + 1, to - from);
         length = newLength;
         reads.adoptTrial(from, to, length);
-        faults.clear();
+        conflicts.clear();
         for (int place = 0; place < length; place++) {
             if (refused[place]) {
-                faults.add(order[place]);
+                conflicts.add(order[place]);
             }
         }
-        reads.addUnexplained(faults, changes.length);
+        reads.addUnexplained(conflicts, changes.length);
     }
 }

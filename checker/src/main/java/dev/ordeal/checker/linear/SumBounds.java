@@ -22,7 +22,7 @@ final class SumBounds implements Resumable {
     private static final int STEP_WORK = 5;
 
     /// An operation that has been invoked and has not returned.
-    private static final class Open {
+    private static final class OpenOperation {
         final int place;
         final Call call;
 
@@ -38,7 +38,7 @@ final class SumBounds implements Resumable {
 
         boolean mayAddNothing;
 
-        Open(int place, Call call) {
+        OpenOperation(int place, Call call) {
             this.place = place;
             this.call = call;
         }
@@ -49,7 +49,7 @@ final class SumBounds implements Resumable {
     private final Budget budget;
     private final Deadlines deadlines;
     private final @Nullable CounterOps counter;
-    private final List<Open> open = new ArrayList<>();
+    private final List<OpenOperation> open = new ArrayList<>();
     private int invoked;
     private int level;
     private long lowest;
@@ -79,7 +79,7 @@ final class SumBounds implements Resumable {
             for (; invoked < deadlines.countInvoked(level); invoked++) {
                 Call call = part.call(invoked);
                 if (part.required(invoked) || !model.readOnly(call)) {
-                    open.add(new Open(invoked, call));
+                    open.add(new OpenOperation(invoked, call));
                 }
             }
             do {
@@ -90,7 +90,7 @@ final class SumBounds implements Resumable {
                     return null;
                 }
             } while (widenRange());
-            Open due =
+            OpenOperation due =
                     open.stream()
                             .filter(o -> o.place == deadlines.due(level))
                             .findFirst()
@@ -111,7 +111,7 @@ final class SumBounds implements Resumable {
     /// Applies the open operations to the numbers of the range that they have not met. Returns true if that must be repeated, because one
     /// has shown its amount, or if the proof must be given up.
     private boolean widenRange() {
-        for (Open operation : open) {
+        for (OpenOperation operation : open) {
             budget.step();
             work++;
             long known = operation.amount;
@@ -129,7 +129,7 @@ final class SumBounds implements Resumable {
         return false;
     }
 
-    private void compute(Open operation, CounterOps ops) {
+    private void compute(OpenOperation operation, CounterOps ops) {
         int place = operation.place;
         operation.lowestTried = Math.min(operation.lowestTried, lowest);
         operation.highestTried = Math.max(operation.highestTried, highest);
@@ -139,7 +139,7 @@ final class SumBounds implements Resumable {
         }
     }
 
-    private void examine(Open operation) {
+    private void examine(OpenOperation operation) {
         if (operation.lowestTried > operation.highestTried) {
             operation.lowestTried = lowest + (highest - lowest) / 2;
             operation.highestTried = operation.lowestTried - 1;
@@ -161,7 +161,7 @@ final class SumBounds implements Resumable {
         }
     }
 
-    private void apply(Open operation, long number) {
+    private void apply(OpenOperation operation, long number) {
         budget.step();
         work += STEP_WORK;
         Object state = model.initial() instanceof Integer ? (Object) (int) number : (Object) number;
@@ -193,7 +193,7 @@ final class SumBounds implements Resumable {
     }
 
     /// Narrows the range by an operation that has certainly taken effect.
-    private void close(Open operation) {
+    private void close(OpenOperation operation) {
         open.remove(operation);
         if (!operation.mayAddNothing) {
             lowest += Math.max(0, operation.amount);
@@ -201,7 +201,7 @@ final class SumBounds implements Resumable {
         }
     }
 
-    private Decision describe(Open misfit) {
+    private Decision describe(OpenOperation misfit) {
         return part.violated(
                 "%s fits no state that is possible at its time: in any order, the operations up to then give %s"
                         .formatted(

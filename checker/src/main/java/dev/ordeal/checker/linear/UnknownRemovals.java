@@ -72,7 +72,8 @@ final class UnknownRemovals {
             return new Decision.NotLinearizable();
         }
         if (++matchings > MAX_MATCHINGS) {
-            return new Decision.Unfit("takings of unknown outcome can have taken too many things");
+            return new Decision.Unfit(
+                    "the removals of unknown outcome can be matched in too many ways");
         }
         int[] removalOf = UniqueValueRegister.filled(stays.count);
         for (int k = 0; k < urgent.length; k++) {
@@ -139,7 +140,7 @@ final class UnknownRemovals {
                                 part.words(blocked),
                                 Plural.plain(late + 1, "value"),
                                 part.words(stays.add[urgent[late]]),
-                                Plural.plain(late, "taking")),
+                                Plural.plain(late, "removal")),
                 core);
     }
 }

@@ -10,7 +10,7 @@ import java.util.Arrays;
 final class WindowReads {
     private static final int CACHED_STATES = 256;
 
-    /// A read that returns behind the window is no fault yet. It weighs this much, times the share of its interval that has passed.
+    /// A read that returns behind the window is no conflict yet. It weighs this much, times the share of its interval that has passed.
     private static final double OPEN_WEIGHT = 0.7;
 
     private final Transitions<?> transitions;
@@ -62,7 +62,7 @@ final class WindowReads {
             add(unreturned, Math.min(end - 1, last) - start, r);
             if (last < end) {
                 add(due, 0, r);
-                weights[r] = RepairWindow.FAULT_WEIGHT;
+                weights[r] = RepairWindow.CONFLICT_WEIGHT;
             } else {
                 weights[r] = OPEN_WEIGHT * (end - first) / (last + 1 - first);
             }

@@ -45,8 +45,8 @@ final class Training {
         }
     }
 
-    /// Makes a run, and executes the commands that list and print. The simulator needs nothing of this machine, and nearly the same classes
-    /// as other clusters.
+    /// Makes a run, and executes the commands that list and print. The run is simulated, because that works on any machine, and loads
+    /// nearly the same classes as a run on real nodes.
     private static void runAndInspect(Path results) throws IOException {
         CommandLine ordeal = Main.commandLine();
         String run = "run register --cluster sim --time 1s --rate 30 --faults kill --seeds 1..1";
