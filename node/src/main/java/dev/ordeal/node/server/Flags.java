@@ -14,7 +14,16 @@ import org.jspecify.annotations.Nullable;
 final class Flags {
     private static final Pattern ADDRESS =
             Pattern.compile("\\[?(?<host>[^\\[\\]]+)]?:(?<port>\\d{1,5})");
-    private static final Pattern DURATION = Pattern.compile("(?<number>\\d{1,9})(?<unit>ms|s)");
+    private static final Pattern DURATION =
+            Pattern.compile(
+                    "(?:%1$sh)?(?:%1$sm)?(?:%1$ss)?(?:%1$sms)?".formatted("(\\d*\\.?\\d+)"));
+
+    /// The units of the groups of [#DURATION].
+    private static final long[] UNIT_MILLIS = {3_600_000, 60_000, 1_000, 1};
+
+    /// About 30 years, so that the nanoseconds fit into a `long`.
+    private static final double MAX_MILLIS = 1e12;
+
     private static final int TICKS_PER_HEARTBEAT = 5;
 
     /// The defaults for the number of unanswered messages with entries for each follower, and for their size.
@@ -58,16 +67,24 @@ final class Flags {
         };
     }
 
+    /// Parses a time such as `50ms`, `2.5s` or `1m30s`. This module depends on no other, so it cannot use the parser of the tool.
     static Duration duration(String flag, String text) {
         Matcher matcher = DURATION.matcher(text);
-        if (!matcher.matches() || Integer.parseInt(matcher.group("number")) == 0) {
-            throw new IllegalArgumentException(
-                    flag + " takes a time such as 50ms or 1s, not '" + text + "'");
+        double millis = 0;
+        if (matcher.matches()) {
+            for (int unit = 0; unit < UNIT_MILLIS.length; unit++) {
+                String number = matcher.group(unit + 1);
+                millis += number == null ? 0 : Double.parseDouble(number) * UNIT_MILLIS[unit];
+            }
         }
-        int number = Integer.parseInt(matcher.group("number"));
-        return matcher.group("unit").equals("s")
-                ? Duration.ofSeconds(number)
-                : Duration.ofMillis(number);
+        if (millis < 1 || millis > MAX_MILLIS) {
+            throw new IllegalArgumentException(
+                    flag
+                            + " takes a time such as 50ms, 2.5s or 1m30s, of at least 1ms, not '"
+                            + text
+                            + "'");
+        }
+        return Duration.ofMillis(Math.round(millis));
     }
 
     static Range range(String flag, String text) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import dev.ordeal.node.raft.Settings;
 import java.lang.reflect.Field;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -29,6 +30,18 @@ class FlagsTest {
         assertThat(settings.electionTicksMin()).as("150 ms").isEqualTo(15);
         assertThat(settings.electionTicksMax()).as("300 ms").isEqualTo(30);
         assertThat(settings.leases()).isFalse();
+    }
+
+    @Test
+    void aTimeMayHaveAFractionAndSeveralUnits() {
+        assertThat(Flags.duration("--session-timeout", "1m30s")).isEqualTo(Duration.ofSeconds(90));
+        assertThat(Flags.duration("--heartbeat", "50ms")).isEqualTo(Duration.ofMillis(50));
+        assertThat(Flags.range("--election", "0.5s..2.5s"))
+                .isEqualTo(new Flags.Range(Duration.ofMillis(500), Duration.ofMillis(2_500)));
+        for (String wrong : List.of("", "5", "0s", "0.1ms", "1s2m", "-1s", "9999999999999s")) {
+            assertThatCode(() -> Flags.duration("--heartbeat", wrong))
+                    .hasMessageStartingWith("--heartbeat takes a time such as");
+        }
     }
 
     /// picocli formats descriptions, and prints a warning before the help text if it cannot.
