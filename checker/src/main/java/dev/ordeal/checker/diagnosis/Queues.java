@@ -2,9 +2,12 @@ package dev.ordeal.checker.diagnosis;
 
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.model.Absent;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Queues {
     private static final Set<String> ADDS = Set.of("enqueue", "push", "insert", "send");
     private static final Set<String> TAKES = Set.of("dequeue", "pop", "poll", "receive");
+    private static final int MAX_ELEMENTS_NAMED = 8;
 
     /// Everything that was done with one element.
     private static final class Element {
@@ -29,6 +33,7 @@ final class Queues {
 
     private final Core core;
     private final Map<Object, Element> elements = new HashMap<>();
+    private final List<Operation> unknownTakes = new ArrayList<>();
 
     private Queues(Core core) {
         this.core = core;
@@ -38,7 +43,10 @@ final class Queues {
                     if (adds(operation)) {
                         of(operation.argument()).adds.add(operation);
                     } else if (takes(operation)) {
-                        Core.seen(operation).ifPresent(seen -> of(seen).takes.add(operation));
+                        Core.seen(operation)
+                                .ifPresentOrElse(
+                                        seen -> of(seen).takes.add(operation),
+                                        () -> unknownTakes.add(operation));
                     }
                 });
     }
@@ -101,52 +109,96 @@ final class Queues {
 
     /// Somebody found nothing, though an element was there.
     private Optional<Diagnosis> missed(Operation empty) {
+        List<Operation> neverTaken = new ArrayList<>();
+        long unknown = countUnknownTakesBefore(empty);
         for (Operation add : core.where(Queues::adds)) {
             Element element = of(add.argument());
             if (element.added().isEmpty() || !core.before(add, empty)) {
                 continue;
             }
-            Operation taken = element.takes.isEmpty() ? null : element.takes.getFirst();
-            if (taken == null || core.before(empty, taken)) {
+            if (element.takes.isEmpty()) {
+                neverTaken.add(add);
+                if (neverTaken.size() > unknown) {
+                    return describeLoss(empty, neverTaken);
+                }
+            } else if (core.before(empty, element.takes.getFirst())) {
                 return Diagnosis.found(
-                        "%s element: %s found nothing, %s after %s had added %s, which %s",
-                        taken == null ? "lost" : "missed",
+                        "missed element: %s found nothing, %s after %s had added %s, which %s took only later",
                         empty,
                         core.gap(add, empty),
                         add,
                         Core.value(add.argument()),
-                        taken == null
-                                ? "nobody ever got"
-                                : "process " + taken.process() + " took only later");
+                        element.takes.getFirst());
             }
         }
         return Optional.empty();
     }
 
+    /// @param adds of elements that nobody got, one more than removals of unknown outcome can have taken
+    private Optional<Diagnosis> describeLoss(Operation empty, List<Operation> adds) {
+        Operation add = adds.getFirst();
+        if (adds.size() == 1) {
+            return Diagnosis.found(
+                    "lost element: %s found nothing, %s after %s had added %s, which nobody ever got",
+                    empty, core.gap(add, empty), add, Core.value(add.argument()));
+        }
+        return Diagnosis.found(
+                "lost element: %s found nothing while one of %s was there, which nobody ever got; %s",
+                empty, listElements(adds), describeUnknownTakes(adds.size() - 1));
+    }
+
     /// Somebody got an element while another, which comes first, was there. A stack gives the youngest first.
     private Optional<Diagnosis> outOfOrder(Operation take) {
         Object value = Core.seen(take).orElseThrow();
-        Optional<Operation> added = of(value).added();
+        Operation own = of(value).added().orElse(null);
         boolean stack = take.f().equals("pop");
-        if (added.isEmpty() || take.f().equals("poll")) {
+        if (own == null || take.f().equals("poll")) {
             return Optional.empty();
         }
+        String order = stack ? "after" : "before";
+        Set<Operation> neverTaken = new LinkedHashSet<>();
+        long unknown = countUnknownTakesBefore(take);
         for (Operation one : core.operations()) {
             Object other = adds(one) ? one.argument() : Core.seen(one).orElse(null);
             Element first = other == null || other.equals(value) ? new Element() : of(other);
             Operation add = first.added().orElse(null);
-            Operation own = added.get();
-            boolean comesFirst =
-                    add != null
-                            && core.before(add, take)
-                            && first.takes.stream().allMatch(t -> core.before(take, t))
-                            && (stack ? core.before(own, add) : core.before(add, own));
-            if (comesFirst) {
+            if (add == null
+                    || !core.before(add, take)
+                    || !first.takes.stream().allMatch(t -> core.before(take, t))
+                    || !(stack ? core.before(own, add) : core.before(add, own))) {
+                continue;
+            }
+            if (unknown == 0 || !first.takes.isEmpty()) {
                 return Diagnosis.found(
                         "out of order: %s took %s while %s was there, which had been added %s it",
-                        take, Core.value(value), Core.value(other), stack ? "after" : "before");
+                        take, Core.value(value), Core.value(other), order);
+            }
+            neverTaken.add(add);
+            if (neverTaken.size() > unknown) {
+                return Diagnosis.found(
+                        "out of order: %s took %s while one of %s was there, which had been added %s it; %s",
+                        take,
+                        Core.value(value),
+                        listElements(neverTaken),
+                        order,
+                        describeUnknownTakes(unknown));
             }
         }
         return Optional.empty();
+    }
+
+    /// Counts the removals without a known result that began before an operation returned. Each may have removed any element that
+    /// nobody got.
+    private long countUnknownTakesBefore(Operation operation) {
+        return unknownTakes.stream().filter(take -> !core.before(operation, take)).count();
+    }
+
+    private static String listElements(Collection<Operation> adds) {
+        List<String> values = adds.stream().map(add -> Core.value(add.argument())).toList();
+        return Descriptions.firstOf(values, MAX_ELEMENTS_NAMED, ", ");
+    }
+
+    private static String describeUnknownTakes(long count) {
+        return "removals of unknown outcome can have taken only %s of them".formatted(count);
     }
 }

@@ -344,6 +344,39 @@ class DiagnosisTest {
     }
 
     @Test
+    void noElementIsBlamedThatARemovalOfUnknownOutcomeMayHaveTaken() {
+        String pushed =
+                """
+                p1 push q 1   0..10 ok
+                p1 push q 2  20..30 ok
+                p1 push q 3  32..35 ok
+                p3 pop  q    36..   unknown
+                """;
+        says(
+                pushed + "p2 pop q 40..50 ok 1",
+                "out of order of q: process p2 took 1 while one of 2, 3 was there, which had been added after it; removals of unknown outcome can have taken only 1 of them",
+                0,
+                1,
+                2,
+                4);
+        says(
+                pushed + "p2 pop q 40..50 ok absent",
+                "lost element of q: process p2 found nothing while one of 1, 2 was there, which nobody ever got; removals of unknown outcome can have taken only 1 of them",
+                0,
+                1,
+                4);
+        says(
+                pushed + "p2 pop q 40..50 ok 1\np2 pop q 60..70 ok 3",
+                "out of order of q: process p2 took 1 while 3 was there, which had been added after it",
+                0,
+                1,
+                2,
+                4,
+                5);
+        saysNothing(pushed + "p2 pop q 40..50 ok 2", 1, 2, 4);
+    }
+
+    @Test
     void aQueueLosesMissesAndConfusesElements() {
         String added =
                 """
