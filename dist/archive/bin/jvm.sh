@@ -68,6 +68,8 @@ overridden() {
         case $asked in *-XX:+Use"$collector"GC*) return 0 ;; esac
       done
       case " $asked" in *-XX:+AggressiveHeap* | *-XX:Flags=* | *-XX:VMOptionsFile=* | *' @'*) return 0 ;; esac ;;
+    # It must come before our diagnostic options, and may be repeated.
+    UnlockDiagnosticVMOptions) return 1 ;;
     TieredStopAtLevel)
       case $asked in *-XX:-TieredCompilation* | *-XX:CompilationMode=*) return 0 ;; esac ;;
   esac
@@ -75,7 +77,7 @@ overridden() {
   return 1
 }
 
-# has_short_inputs ARGUMENT…: whether the arguments name files or directories, and every file has less than 32 KB.
+# has_short_inputs ARGUMENT…: whether the arguments name files or directories, and every file has less than 8 MB.
 has_short_inputs() {
   for word; do
     shift
@@ -85,7 +87,7 @@ has_short_inputs() {
       *) if [ -e "./$word" ]; then set -- "$@" "./$word"; fi ;;
     esac
   done
-  [ $# -gt 0 ] && [ -z "$(find -L "$@" ! -type d ! \( -type f -size -64 \) -print -quit 2> /dev/null)" ]
+  [ $# -gt 0 ] && [ -z "$(find -L "$@" ! -type d ! \( -type f -size -16384 \) -print -quit 2> /dev/null)" ]
 }
 
 # start CLASS-PATH ARCHIVE ARGUMENT…: becomes the command line.
@@ -103,6 +105,11 @@ start() {
   esac
   # Without the second compiler, code need not collect a profile for it, which takes a third of a command that lasts a few seconds.
   brief='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:C1MaxInlineSize=12 -XX:C1MaxInlineLevel=3'
+  # Most checks are short too, but even a tiny history may need a long search. So the second compiler takes only the hottest code, and
+  # does without a profile. That costs a short check a tenth, and a long search gets most of its gain.
+  unprofiled='-XX:+UseSerialGC -XX:C1MaxInlineSize=12 -XX:C1MaxInlineLevel=3 -XX:+UnlockDiagnosticVMOptions
+    -XX:-C1ProfileBranches -XX:-C1ProfileCalls -XX:-C1ProfileVirtualCalls -XX:-C1ProfileInlinedCalls -XX:-C1ProfileCheckcasts
+    -XX:Tier4InvocationThreshold=1000000 -XX:Tier4MinInvocationThreshold=100000 -XX:Tier4CompileThreshold=1500000 -XX:Tier4BackEdgeThreshold=3000000'
   # A run in virtual time happens in another JVM. This one only plans it and judges a short history, which the second compiler never repays.
   case "$* " in
     'try '* | 'explore '* | 'retest '* | 'bisect '* | 'bench explore '* | 'bench virtual '* | 'run '*--cluster[\ =]virtual\ * | 'run '*--cluster[\ =]*jvm\ *)
@@ -117,8 +124,8 @@ start() {
     ' ' | *' --help ' | '--help ' | '-h ' | 'help '* | 'results list '* | 'results compare '* | 'results prune '* | 'systems '* | 'cache '* \
       | 'init '* | 'schema '* | 'completion '* | 'classpath '* | 'doctor '*) tuning=$brief ;;
     # Whoever sets a time limit expects a long search, also in a short history.
-    'check '*--time-limit*) ;;
-    'check '*) if has_short_inputs "$@"; then tuning=$brief; fi ;;
+    'check '*--time-limit* | 'verify '*--time-limit*) ;;
+    'check '* | 'verify '* | 'timing '*) if has_short_inputs "$@"; then tuning=$unprofiled; fi ;;
   esac
   case "$* " in
     # The check of a history starts sooner with the smaller archive.

@@ -137,16 +137,17 @@ final class LauncherIT {
     }
 
     @Test
-    void onlyShortHistoriesAreCheckedWithoutTheSecondCompiler() throws IOException {
+    void onlyShortHistoriesAreCheckedWithoutAProfile() throws IOException {
         Files.write(folder.resolve("short.jsonl"), new byte[1_000]);
         String check = "check " + folder + " --model register";
-        assertThat(jvmFlags(check, "ORDEAL_JAVA_OPTS", "")).contains("-XX:TieredStopAtLevel=1");
+        assertThat(jvmFlags(check, "ORDEAL_JAVA_OPTS", "-XX:+UnlockDiagnosticVMOptions"))
+                .contains("-XX:-C1ProfileCalls")
+                .doesNotContain("TieredStopAtLevel");
         for (String longer : List.of(check + " --time-limit 1h", check + " -", "check a-run")) {
-            assertThat(jvmFlags(longer, "ORDEAL_JAVA_OPTS", ""))
-                    .doesNotContain("TieredStopAtLevel");
+            assertThat(jvmFlags(longer, "ORDEAL_JAVA_OPTS", "")).doesNotContain("C1ProfileCalls");
         }
-        Files.write(folder.resolve("long.jsonl"), new byte[100_000]);
-        assertThat(jvmFlags(check, "ORDEAL_JAVA_OPTS", "")).doesNotContain("TieredStopAtLevel");
+        Files.write(folder.resolve("long.jsonl"), new byte[10_000_000]);
+        assertThat(jvmFlags(check, "ORDEAL_JAVA_OPTS", "")).doesNotContain("C1ProfileCalls");
     }
 
     @ParameterizedTest
