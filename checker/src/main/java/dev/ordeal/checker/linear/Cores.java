@@ -3,8 +3,10 @@ package dev.ordeal.checker.linear;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.model.Call;
+import dev.ordeal.checker.model.Counter;
 import dev.ordeal.checker.model.EtcdStore;
 import dev.ordeal.checker.model.Model;
+import dev.ordeal.checker.model.Models;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.function.Function;
@@ -23,6 +25,9 @@ final class Cores {
     private static final long MAX_STEPS = 20_000_000;
     private static final int MORE_STEPS = 10;
 
+    /// The greatest bound for a model without hints. Its search seldom ends later, because all operations outside the core are optional.
+    private static final long MAX_STEPS_WITHOUT_HINTS = 200_000;
+
     /// An engine without a general search gets at least this many steps for each operation, so that it decides a long part at once.
     private static final long LINEAR_STEPS = 20;
 
@@ -31,13 +36,18 @@ final class Cores {
 
     private static final int UNDECIDED_COST = 25;
 
-    /// The steps of all attempts that remove nothing from a core that is still too long to read; [ShortEvidence] replaces such a core.
-    /// An attempt that finds an order counts with its length.
+    /// The steps of all attempts that remove nothing, if the model has no hints, or the core is still too long to read; [ShortEvidence]
+    /// replaces such a core. An attempt that finds an order counts with its length.
     private static final long MAX_FUTILE_STEPS = 1_000_000;
 
     private static final long FUTILE_STEPS_PER_OPERATION = 3;
 
     private Cores() {}
+
+    /// Whether a model tells the search which states are dead ends. That makes its cores cheap to minimize.
+    static boolean hasHints(Model<?> model) {
+        return Models.isBuiltIn(model) && !(model instanceof Counter);
+    }
 
     /// Finds a subset of a core in which every operation is necessary. If the budget is used up, or the part is too large, it
     /// returns the smallest core so far.
@@ -67,10 +77,16 @@ final class Cores {
                 context = before(part, budget, some);
             }
             budget.release();
+            // The bounds of a counter prove what can be left out. The search would only confirm
+            // that the
+            // rest is necessary, by counting up through all subsets of the additions.
+            boolean isCounter = model instanceof Counter;
+            long maxSteps = hasHints(model) ? MAX_STEPS : MAX_STEPS_WITHOUT_HINTS;
+            boolean isShallow = isCounter || some.length < proof.length;
             return context.cardinality() > MAX_SEARCHED
                     ? some
-                    : new Shrinking(part, model, budget, context, isBrief)
-                            .shrink(some, some.length == proof.length ? MAX_STEPS : FIRST_STEPS);
+                    : new Shrinking(part, model, budget, context, isBrief || isCounter)
+                            .shrink(some, isShallow ? FIRST_STEPS : maxSteps);
         } catch (Exhausted e) {
             return proof;
         }
@@ -131,7 +147,7 @@ final class Cores {
         /// @throws Exhausted if there is no time for more
         private Decision decide(Part weakened, long steps) {
             boolean isLong = required.cardinality() > ShortEvidence.MAX_SUMMED_UP;
-            if (patience <= 0 || (isLong && futileSteps > MAX_FUTILE_STEPS)) {
+            if (patience <= 0 || (futileSteps > MAX_FUTILE_STEPS && (isLong || !hasHints(model)))) {
                 throw new Exhausted("too many attempts have removed nothing");
             }
             for (Engine engine : Engines.SINGLE) {

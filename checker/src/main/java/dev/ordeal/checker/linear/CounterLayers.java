@@ -156,7 +156,7 @@ final class CounterLayers {
                 o--) {
             int addition = optionalAdditions[o];
             work++;
-            if (parent.used.get(addition)) {
+            if (parent.used.get(o)) {
                 continue;
             }
             double age = odds.computeAge(addition);
@@ -188,6 +188,9 @@ final class CounterLayers {
         CounterPrefix child = new CounterPrefix(parent, addition, amount, slots.of(addition));
         child.score = score;
         child.penalty += penalty;
+        if (!part.required(addition)) {
+            child.markUsed(Arrays.binarySearch(optionalAdditions, addition), amount);
+        }
         if (mayAllowReads) {
             placeReads(child, null);
         }

@@ -18,7 +18,7 @@ final class CounterPrefix {
     /// The number of its additions that certainly happened.
     int requiredAdditions;
 
-    /// Its additions with an unknown outcome, their sum, and what they take from its score.
+    /// Its additions with an unknown outcome, by their indexes among all such additions; their sum; and what they take from its score.
     BitSet used;
 
     long usedSum;
@@ -49,11 +49,13 @@ final class CounterPrefix {
         used = parent.used;
         usedSum = parent.usedSum;
         penalty = parent.penalty;
-        if (slot == 0) {
-            used = (BitSet) used.clone();
-            used.set(addition);
-            usedSum += amount;
-        }
+    }
+
+    /// Notes that its last addition is the one with this index among those with an unknown outcome.
+    void markUsed(int index, long amount) {
+        used = (BitSet) used.clone();
+        used.set(index);
+        usedSum += amount;
     }
 
     boolean contains(long slot) {

@@ -47,10 +47,16 @@ final class Engines {
     /// The work for each operation with which [LocalSearch] gets far enough to show its pace.
     private static final long REPAIR_PASS = 200;
 
+    /// The work for each operation with which [CounterBeam] finishes most histories of a counter that only grows.
+    private static final long COUNTER_BEAM_PASS = 2_500;
+
     /// The work of the first search before others join it. Most histories need less.
     private static final long LOCAL_SEARCH_DELAY = 300_000;
 
     private static final long PROOF_DELAY = 500_000;
+
+    /// About half a second.
+    private static final long MAX_STALLED_WORK = 20_000_000;
 
     static final Engine SEARCH =
             new Engine(
@@ -170,8 +176,10 @@ final class Engines {
                     new Turns.Entry(SumBounds::new, PROOF_DELAY, 0));
 
     /// For deciding: where one search is lost, another may not be.
-    static final List<Engine> ALL =
-            with(new Engine(SEARCH.name(), SEARCH.why(), Engines::any, 0, Engines::takeTurns));
+    static final List<Engine> ALL = with(createTurns(Long.MAX_VALUE));
+
+    /// The same, but the searches give up when they are stuck. For the longest order of a violation that was proved without them.
+    static final List<Engine> UNTIL_STALLED = with(createTurns(MAX_STALLED_WORK));
 
     /// For explaining, which asks often and with small bounds.
     static final List<Engine> SINGLE =
@@ -198,18 +206,33 @@ final class Engines {
         return List.copyOf(engines);
     }
 
-    /// Runs the general searches. A counter has a beam of its own, and for appends, a search of their own has a head start.
-    private static Decision takeTurns(Part part, Model<?> model, Budget budget) {
+    private static Engine createTurns(long maxStalledWork) {
+        return new Engine(
+                SEARCH.name(),
+                SEARCH.why(),
+                Engines::any,
+                0,
+                (part, model, budget) ->
+                        Turns.decide(
+                                listSearches(part, model, budget),
+                                part,
+                                model,
+                                budget,
+                                maxStalledWork));
+    }
+
+    /// Lists the general searches for a part. A counter has a beam of its own, and for appends, a search of their own has a head start.
+    private static List<Turns.Entry> listSearches(Part part, Model<?> model, Budget budget) {
         Optional<CounterOps> counter =
                 model instanceof Counter known
                         ? CounterOps.read(part, known, budget)
                         : Optional.empty();
         if (counter.isPresent()) {
-            return Turns.decide(listCounterSearches(counter.get()), part, model, budget);
+            return listCounterSearches(counter.get());
         }
         ReadTrie trie = ReadTrie.build(part, model, budget).orElse(null);
         if (trie == null) {
-            return Turns.decide(SEARCHES, part, model, budget);
+            return SEARCHES;
         }
         List<Turns.Entry> entries = new ArrayList<>();
         entries.add(
@@ -217,13 +240,22 @@ final class Engines {
                         (same, its, own) -> new AppendSearch(part, model, trie, own), 0, 0));
         long delay = HEAD_START_PER_OPERATION * part.size();
         SEARCHES.forEach(entry -> entries.add(new Turns.Entry(entry.starter(), delay, 0)));
-        return Turns.decide(entries, part, model, budget);
+        return List.copyOf(entries);
     }
 
     private static List<Turns.Entry> listCounterSearches(CounterOps ops) {
+        Turns.Starter beam = (part, model, own) -> new CounterBeam(part, model, ops, own);
+        if (ops.onlyGrows()) {
+            // The beam is nearly always the fastest here, and the bounds have been checked already.
+            return List.of(
+                    new Turns.Entry(Search::start, 0, 0),
+                    new Turns.Entry(beam, 1, COUNTER_BEAM_PASS),
+                    new Turns.Entry(LocalSearch::new, LOCAL_SEARCH_DELAY, 0),
+                    new Turns.Entry(SumBounds::new, PROOF_DELAY, 0));
+        }
         return List.of(
                 new Turns.Entry(Search::start, 0, 0),
-                new Turns.Entry((part, model, own) -> new CounterBeam(part, model, ops, own), 1, 0),
+                new Turns.Entry(beam, 1, 0),
                 new Turns.Entry(LocalSearch::new, LOCAL_SEARCH_DELAY, REPAIR_PASS),
                 new Turns.Entry(SumBounds::new, PROOF_DELAY, STATES_PASS));
     }

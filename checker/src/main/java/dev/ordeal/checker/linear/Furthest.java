@@ -27,7 +27,7 @@ final class Furthest {
                         IntStream.range(0, part.size()).filter(part::required), part::returnRank);
     }
 
-    /// The longest order, and why no open operation can come next; [Decision.Progress#NONE] if this is unknown.
+    /// The longest order, and why no open operation can come next; [Decision.Progress#NONE] if the searches are stuck before that.
     ///
     /// @param core places in the part that are not linearizable together; empty for all
     /// @param decide one or several engines
@@ -35,17 +35,16 @@ final class Furthest {
     static Decision.Progress of(
             Part part, Model<?> model, int[] core, Function<Part, Decision> decide, Budget budget) {
         Furthest furthest = new Furthest(part);
-        int latest =
-                Arrays.stream(core)
-                        .filter(part::required)
-                        .map(part::returnRank)
-                        .max()
-                        .orElse(History.NEVER);
+        int[] coreReturns =
+                Arrays.stream(core).filter(part::required).map(part::returnRank).sorted().toArray();
+        int latest = coreReturns.length == 0 ? History.NEVER : coreReturns[coreReturns.length - 1];
         // The returns before the first limit have an order; those up to the second one have none.
         int here = 0;
         int[] order = new int[0];
         int there = furthest.returnsUpTo(latest);
-        for (int next = there - 1; here + 1 < there; next = (here + there) >>> 1) {
+        int[] guesses = furthest.listGuesses(coreReturns);
+        while (here + 1 < there) {
+            int next = chooseNext(guesses, here, there);
             budget.steps(part.size());
             switch (decide.apply(furthest.before(next))) {
                 case Decision.Linearizable(int[] found) -> {
@@ -53,6 +52,8 @@ final class Furthest {
                     order = found;
                 }
                 case Decision.NotLinearizable ignored -> there = next;
+                case Decision.Open open when !open.why().equals(Turns.STALLED) ->
+                        throw new Exhausted(open.why());
                 case Decision ignored -> {
                     return Decision.Progress.NONE;
                 }
@@ -60,6 +61,24 @@ final class Furthest {
         }
         int now = part.returnRank(furthest.byReturn[here]);
         return progress(part, model, order, now);
+    }
+
+    /// Lists the numbers of returns that are tried before the bisection: just before and just after the last two returns of a core.
+    /// The last one may belong to a slow operation that is only a part of the explanation.
+    private int[] listGuesses(int[] coreReturns) {
+        int count = coreReturns.length;
+        int last = count == 0 ? byReturn.length : returnsUpTo(coreReturns[count - 1]);
+        int previous = count < 2 ? last : returnsUpTo(coreReturns[count - 2]);
+        return new int[] {last - 1, previous - 1, previous};
+    }
+
+    private static int chooseNext(int[] guesses, int withOrder, int withoutOrder) {
+        for (int guess : guesses) {
+            if (withOrder < guess && guess < withoutOrder) {
+                return guess;
+            }
+        }
+        return (withOrder + withoutOrder) >>> 1;
     }
 
     private int returnsUpTo(int rank) {

@@ -116,20 +116,29 @@ public final class Linearizability {
     ///
     /// @param result of [#check] for this model
     public static Decision.Progress furthest(Model<?> model, PartResult result, Budget budget) {
-        if (!(result.decision instanceof Decision.NotLinearizable violated)) {
-            throw new IllegalArgumentException("only what is violated has a longest prefix");
-        }
         try {
-            Part whole = result.part;
-            return Furthest.of(
-                    whole,
-                    model,
-                    Arrays.stream(violated.core()).map(whole::place).toArray(),
-                    part -> decide(part, model, Engines.ALL, budget.part()).decision,
-                    budget.part());
+            return findLongestOrder(model, result, budget);
         } catch (Exhausted e) {
             return Decision.Progress.NONE;
         }
+    }
+
+    /// As [#furthest]. The result is empty if the violation was proved without a search, and the searches are stuck before it.
+    ///
+    /// @throws Exhausted if the budget is used up
+    static Decision.Progress findLongestOrder(Model<?> model, PartResult result, Budget budget) {
+        if (!(result.decision instanceof Decision.NotLinearizable violated)) {
+            throw new IllegalArgumentException("only what is violated has a longest prefix");
+        }
+        Part whole = result.part;
+        List<Engine> engines =
+                result.engine.equals(Engines.SEARCH.name()) ? Engines.ALL : Engines.UNTIL_STALLED;
+        return Furthest.of(
+                whole,
+                model,
+                Arrays.stream(violated.core()).map(whole::place).toArray(),
+                part -> decide(part, model, engines, budget.part()).decision,
+                budget.part());
     }
 
     /// The results in the order of the parts; small parts are decided first.

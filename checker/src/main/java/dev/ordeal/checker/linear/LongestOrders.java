@@ -1,6 +1,7 @@
 package dev.ordeal.checker.linear;
 
 import dev.ordeal.checker.bounds.Budget;
+import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.linear.Linearizability.PartResult;
 import dev.ordeal.checker.model.Model;
 import java.util.IdentityHashMap;
@@ -17,11 +18,12 @@ public final class LongestOrders {
 
     /// Returns the longest order of a violated part. If the budget does not suffice, it is empty, and a later request tries again.
     public Decision.Progress find(PartResult violated, Budget budget) {
-        Decision.Progress progress = found.getOrDefault(violated.part(), Decision.Progress.NONE);
-        if (progress.stuck().isEmpty()) {
-            progress = Linearizability.furthest(model, violated, budget);
-            found.put(violated.part(), progress);
+        try {
+            return found.computeIfAbsent(
+                    violated.part(),
+                    _ -> Linearizability.findLongestOrder(model, violated, budget));
+        } catch (Exhausted e) {
+            return Decision.Progress.NONE;
         }
-        return progress;
     }
 }

@@ -3,9 +3,7 @@ package dev.ordeal.checker.linear;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.linear.Linearizability.PartResult;
-import dev.ordeal.checker.model.Counter;
 import dev.ordeal.checker.model.Model;
-import dev.ordeal.checker.model.Models;
 import java.util.Optional;
 
 /// Explains a violation that the general searches have found. Their proof is the whole history up to some return, and it need not have a
@@ -28,7 +26,7 @@ final class SearchEvidence {
         }
         Part part = result.part();
         // The hints of a built-in model make cores cheap, and its diagnoses need them.
-        boolean hasHints = Models.isBuiltIn(model) && !(model instanceof Counter);
+        boolean hasHints = Cores.hasHints(model);
         int readable = hasHints ? ShortEvidence.MAX_SUMMED_UP : ShortEvidence.MAX_LISTED;
         if (proof.length <= readable) {
             return describe(result, Cores.smallest(part, model, budget, proof));

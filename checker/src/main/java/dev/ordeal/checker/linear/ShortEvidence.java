@@ -161,7 +161,7 @@ public final class ShortEvidence<S> {
     private boolean wouldFit(S state) {
         try {
             return model.step(state, part.call(misfit)).isPresent();
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError e) {
             return false;
         }
     }

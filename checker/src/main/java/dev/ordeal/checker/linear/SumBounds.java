@@ -83,18 +83,14 @@ final class SumBounds implements Resumable {
                 }
             }
             do {
-                if (!isApplicable || !isModerate(lowest) || !isModerate(highest)) {
+                if (!canGoOn()) {
                     return new Decision.Unfit("the state is not a sum of fixed amounts");
                 }
                 if (work >= workLimit) {
                     return null;
                 }
-            } while (widenRange());
-            OpenOperation due =
-                    open.stream()
-                            .filter(o -> o.place == deadlines.due(level))
-                            .findFirst()
-                            .orElseThrow();
+            } while (widenRange(workLimit));
+            OpenOperation due = findOpen(deadlines.due(level));
             if (!due.hasFitted) {
                 return due.hasThrown ? new Decision.Unfit("the model has failed") : describe(due);
             }
@@ -103,30 +99,49 @@ final class SumBounds implements Resumable {
         return new Decision.Unfit("every operation fits a possible sum");
     }
 
+    private OpenOperation findOpen(int place) {
+        for (OpenOperation operation : open) {
+            if (operation.place == place) {
+                return operation;
+            }
+        }
+        throw new IllegalStateException("operation " + place + " returns, but is not open");
+    }
+
+    private boolean canGoOn() {
+        return isApplicable && isModerate(lowest) && isModerate(highest);
+    }
+
     private boolean isModerate(long number) {
         long limit = model.initial() instanceof Integer ? Integer.MAX_VALUE : MAX_MAGNITUDE;
         return -limit <= number && number <= limit;
     }
 
     /// Applies the open operations to the numbers of the range that they have not met. Returns true if that must be repeated, because one
-    /// has shown its amount, or if the proof must be given up.
-    private boolean widenRange() {
+    /// has shown its amount or the work has reached its limit, and also if the proof must be given up.
+    private boolean widenRange(long workLimit) {
+        boolean hasWidened = false;
         for (OpenOperation operation : open) {
             budget.step();
             work++;
             long known = operation.amount;
+            long workBefore = work;
             if (counter != null) {
                 compute(operation, counter);
             } else {
                 examine(operation);
             }
-            if (operation.amount != known || !isApplicable) {
+            if (operation.amount != known) {
                 lowest += Math.min(0, operation.amount);
                 highest += Math.max(0, operation.amount);
+                hasWidened = true;
+            }
+            // It pauses only after new numbers were tried, so that every turn makes progress.
+            if (!canGoOn() || (work > workBefore && work >= workLimit)) {
                 return true;
             }
         }
-        return false;
+        return hasWidened;
     }
 
     private void compute(OpenOperation operation, CounterOps ops) {
@@ -168,7 +183,7 @@ final class SumBounds implements Resumable {
         Object next;
         try {
             next = model.step(state, operation.call).orElse(null);
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError e) {
             // The model need not expect a number that no order reaches, such as a negative balance.
             work += 100 * STEP_WORK;
             operation.hasThrown = true;

@@ -149,7 +149,7 @@ final class Transitions<S> {
             return next(state, kind);
         } catch (Exhausted e) {
             throw e;
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | AssertionError e) {
             work += 100 * STEP_WORK;
             return NONE;
         }

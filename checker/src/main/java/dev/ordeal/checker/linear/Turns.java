@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// The search that would finish first, at its mean pace, gets longer turns. But that is the first one while no other has come further,
 /// because it is the best at proving that there is no order.
 /// While that search is on course to finish, the turns of the others are shorter still. While it is stuck, a search that can
-/// only prove violations gets long turns too.
+/// only prove violations gets long turns too. A search for orders that lags far behind always has short turns.
 final class Turns {
     /// About a fifth of a millisecond.
     private static final long FIRST_TURN = 20_000;
@@ -22,6 +22,12 @@ final class Turns {
     private static final long LONGEST_TURN = 10_000_000;
     private static final int LONG_TURN_FACTOR = 4;
     private static final int SHORT_TURN_DIVISOR = 8;
+
+    /// For a search other than the first that has not come half as far as the favourite.
+    private static final int LAGGING_TURN_DIVISOR = 4;
+
+    /// The reason of a [Decision.Open] if the searches were given up because none came further.
+    static final String STALLED = "no search has come further";
 
     /// A search is on course if, at the pace of its last turn, it would cover the whole part in this number of turns.
     private static final int TURNS_ON_COURSE = 200;
@@ -77,6 +83,12 @@ final class Turns {
 
     private Decision.Progress progress = Decision.Progress.NONE;
 
+    /// The work of all turns so far, the furthest rank of any search, and the work of all turns until that was reached.
+    private long totalWork;
+
+    private int furthestRank = -1;
+    private long workAtLastAdvance;
+
     private Turns(List<Entry> entries, Part part, Model<?> model, Budget budget) {
         this.part = part;
         this.model = model;
@@ -93,15 +105,21 @@ final class Turns {
 
     /// Decides a part with these searches, of which the first must never give up.
     static Decision decide(List<Entry> entries, Part part, Model<?> model, Budget budget) {
+        return decide(entries, part, model, budget, Long.MAX_VALUE);
+    }
+
+    /// The same, but it gives up when the longest order has not grown for the given work, nor for as much work as finding it took.
+    static Decision decide(
+            List<Entry> entries, Part part, Model<?> model, Budget budget, long maxStalledWork) {
         Turns turns = new Turns(entries, part, model, budget);
         try {
-            return turns.play();
+            return turns.play(maxStalledWork);
         } finally {
             turns.players.forEach(player -> player.budget.release());
         }
     }
 
-    private Decision play() {
+    private Decision play(long maxStalledWork) {
         Player favourite = first;
         players.forEach(
                 player -> player.allowedWork = player.entry.headStartPerOperation * part.size());
@@ -122,6 +140,9 @@ final class Turns {
                     return decision;
                 }
             }
+            if (totalWork - workAtLastAdvance > Math.max(maxStalledWork, workAtLastAdvance)) {
+                return new Decision.Open(STALLED);
+            }
             favourite = chooseFavourite();
         }
         return new Decision.Open(whyOpen, progress);
@@ -134,12 +155,24 @@ final class Turns {
         }
         int ranks = part.invokeRank(part.size() - 1) - part.invokeRank(0);
         boolean isOnCourse = (long) favourite.advance * TURNS_ON_COURSE > ranks;
-        return isOnCourse ? turn / SHORT_TURN_DIVISOR : turn;
+        if (isOnCourse) {
+            return turn / SHORT_TURN_DIVISOR;
+        }
+        boolean isLagging =
+                !provesOnly
+                        && !player.equals(first)
+                        && 2L * countPassedRanks(player) < countPassedRanks(favourite);
+        return isLagging ? turn / LAGGING_TURN_DIVISOR : turn;
+    }
+
+    private int countPassedRanks(Player player) {
+        return Math.max(0, player.furthestRank - part.invokeRank(0));
     }
 
     /// Returns null if the search goes on, and [Decision.Unfit] if it has ended without a result.
     private @Nullable Decision takeTurn(Player player, long work) {
         player.allowedWork += work;
+        totalWork += work;
         Resumable search = player.search;
         try {
             if (search == null) {
@@ -153,6 +186,10 @@ final class Turns {
             Decision decision = search.resume(player.allowedWork);
             player.advance = search.furthestRank() - player.furthestRank;
             player.furthestRank = search.furthestRank();
+            if (player.furthestRank > furthestRank) {
+                furthestRank = player.furthestRank;
+                workAtLastAdvance = totalWork;
+            }
             return decision;
         } catch (Exhausted e) {
             if (player.equals(first)) {
@@ -168,7 +205,7 @@ final class Turns {
 
     /// Estimates the work that a search still needs, if it keeps its mean pace.
     private double estimateRest(Player player) {
-        double passed = Math.max(0, player.furthestRank - part.invokeRank(0));
+        double passed = countPassedRanks(player);
         double rest = Math.max(1, part.invokeRank(part.size() - 1) - player.furthestRank);
         return player.allowedWork * rest / passed;
     }

@@ -80,6 +80,16 @@ class TurnsTest {
     }
 
     @Test
+    void searchesThatComeNoFurtherAreGivenUpIfALimitIsSet() {
+        Budget budget = Bounds.defaults().withSteps(5_000_000).start();
+
+        assertThat(Turns.decide(List.of(ENDLESS, ENDLESS), PART, REGISTER, budget, 200_000))
+                .isInstanceOfSatisfying(
+                        Decision.Open.class,
+                        open -> assertThat(open.why()).isEqualTo(Turns.STALLED));
+    }
+
+    @Test
     void aSearchThatRunsOutOfMemoryLeavesItToTheOthers() {
         Turns.Entry greedy =
                 new Turns.Entry((part, model, budget) -> new Endless(budget, 1024), 0, 0);

@@ -105,6 +105,22 @@ class SumsTest {
         assertThat(countProved(own((state, amount) -> amount))).isPositive();
     }
 
+    @Test
+    void aModelMayAssertWhatHoldsInEveryOrder() {
+        Model<Long> asserting =
+                Model.of(
+                        "asserting",
+                        0L,
+                        (state, call) -> {
+                            if (state < 0) {
+                                throw new AssertionError("a negative balance");
+                            }
+                            return step(Long::sum, state, call);
+                        });
+
+        assertThat(countProved(asserting)).isGreaterThan(HISTORIES / 10);
+    }
+
     /// A number without hints that must not fall below zero, and whose step function does not expect that it has.
     private static Model<Long> own(LongBinaryOperator change) {
         return Model.of("own", 0L, (state, call) -> step(change, state, call));
