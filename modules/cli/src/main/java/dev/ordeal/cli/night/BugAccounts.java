@@ -1,7 +1,7 @@
 package dev.ordeal.cli.night;
 
 import dev.ordeal.cli.night.BugGroups.Group;
-import dev.ordeal.cli.night.BugGroups.News;
+import dev.ordeal.cli.night.BugGroups.IdStatus;
 import dev.ordeal.results.night.Bug;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Night.Details;
@@ -55,14 +55,14 @@ final class BugAccounts {
     private Bug judge(Group group) {
         State state =
                 group.members().stream()
-                        .map(News::state)
+                        .map(IdStatus::state)
                         .min(Comparator.naturalOrder())
                         .orElseThrow();
         Period period = findPeriod(group, state);
         Symptom worst = findWorstSymptom(group);
-        News lead = chooseLead(group, worst);
+        IdStatus lead = chooseLead(group, worst);
         List<Seen> members = new ArrayList<>();
-        for (News member :
+        for (IdStatus member :
                 Stream.concat(Stream.of(lead), group.members().stream()).distinct().toList()) {
             boolean isLead = member.equals(lead);
             members.add(
@@ -81,7 +81,7 @@ final class BugAccounts {
         return new Bug(members);
     }
 
-    /// A run gets its id from the first rule that a node broke, but what its clients lost afterwards is the news. Of equally bad symptoms,
+    /// A run gets its id from the first rule that a node broke, but what its clients lost afterwards matters more. Of equally bad symptoms,
     /// the bug keeps the one that it is named after, with the latest run that was kept for it.
     private static Symptom findWorstSymptom(Group group) {
         Symptom own = ownSymptom(group.members().getFirst().bug());
@@ -102,8 +102,8 @@ final class BugAccounts {
     }
 
     /// A new bug is led by the id whose runs show its worst symptom.
-    private static News chooseLead(Group group, Symptom worst) {
-        News first = group.members().getFirst();
+    private static IdStatus chooseLead(Group group, Symptom worst) {
+        IdStatus first = group.members().getFirst();
         if (group.earlier() != null || worst.equals(ownSymptom(first.bug()))) {
             return first;
         }
@@ -114,7 +114,7 @@ final class BugAccounts {
     }
 
     /// Two bugs may do the same damage. The later one then also names the rule that it breaks.
-    private String chooseTitle(Group group, News lead, Symptom worst) {
+    private String chooseTitle(Group group, IdStatus lead, Symptom worst) {
         String title =
                 findEarlierLead(group)
                         .filter(earlier ->
@@ -127,7 +127,7 @@ final class BugAccounts {
         return title;
     }
 
-    private String makeTitle(News lead, Symptom worst) {
+    private String makeTitle(IdStatus lead, Symptom worst) {
         if (lead.hasSymptom(worst.signature())) {
             return lead.bug().title();
         }
@@ -150,7 +150,7 @@ final class BugAccounts {
     private static Period beginPeriod(Group group, @Nullable Period earlier) {
         Sightings first =
                 group.members().stream()
-                        .map(News::bug)
+                        .map(IdStatus::bug)
                         .min(
                                 Comparator.comparing((Sightings bug) -> bug.count().gone())
                                         .thenComparing(bug -> bug.since().night(), Night.ORDER))
@@ -188,7 +188,7 @@ final class BugAccounts {
                 bug.smallest());
     }
 
-    private static Details describe(News member, Symptom shown, Period period) {
+    private static Details describe(IdStatus member, Symptom shown, Period period) {
         Sightings bug = member.bug();
         Sightings.Smallest smallest =
                 Objects.requireNonNullElse(

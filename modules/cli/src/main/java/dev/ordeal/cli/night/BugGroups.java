@@ -17,19 +17,19 @@ import org.jspecify.annotations.Nullable;
 /// Ids are related in the night that first sees them, if their runs have a symptom in common, and stay so. A later id never joins an
 /// earlier bug, so that a known bug hides no new one.
 ///
-/// @param news by the id. It has either all ids of an earlier bug, or none
+/// @param statuses by the id. It has either all ids of an earlier bug, or none
 /// @param earlier the bugs of earlier nights
-record BugGroups(Map<String, News> news, List<Bug> earlier) {
-    private static final Comparator<News> WORST_FIRST =
-            Comparator.comparing(News::state)
+record BugGroups(Map<String, IdStatus> statuses, List<Bug> earlier) {
+    private static final Comparator<IdStatus> WORST_FIRST =
+            Comparator.comparing(IdStatus::state)
                     .thenComparing(one -> one.bug.signature().severity())
-                    .thenComparing(News::runs, Comparator.reverseOrder());
+                    .thenComparing(IdStatus::runs, Comparator.reverseOrder());
 
     /// What a night has learned about one id.
     ///
     /// @param state the state that its bug would have with this id alone
     /// @param runs the number of tonight's runs that showed it
-    record News(Sightings bug, State state, long runs, boolean failsJob) {
+    record IdStatus(Sightings bug, State state, long runs, boolean failsJob) {
         String id() {
             return bug.signature().id();
         }
@@ -43,7 +43,7 @@ record BugGroups(Map<String, News> news, List<Bug> earlier) {
     ///
     /// @param symptoms all that went wrong in their runs, except for what other bugs explain
     /// @param earlier the bug as the last night has judged it; null if there was none
-    record Group(List<News> members, List<Symptom> symptoms, @Nullable Bug earlier) {}
+    record Group(List<IdStatus> members, List<Symptom> symptoms, @Nullable Bug earlier) {}
 
     /// A signature without its class of fault.
     static Signature symptomOf(Signature signature) {
@@ -57,22 +57,22 @@ record BugGroups(Map<String, News> news, List<Bug> earlier) {
 
     /// Returns the groups of the earlier bugs, and then the new ones.
     List<Group> group() {
-        List<News> ungrouped = new ArrayList<>(news.values());
+        List<IdStatus> ungrouped = new ArrayList<>(statuses.values());
         ungrouped.sort(WORST_FIRST);
         List<Group> groups = new ArrayList<>();
         for (Bug bug : earlier) {
-            List<News> members =
-                    bug.ids().stream().flatMap(id -> Stream.ofNullable(news.get(id))).toList();
+            List<IdStatus> members =
+                    bug.ids().stream().flatMap(id -> Stream.ofNullable(statuses.get(id))).toList();
             if (!members.isEmpty()) {
                 ungrouped.removeAll(members);
                 groups.add(new Group(members, listSymptoms(members), bug));
             }
         }
         while (!ungrouped.isEmpty()) {
-            List<News> members = new ArrayList<>(List.of(ungrouped.removeFirst()));
+            List<IdStatus> members = new ArrayList<>(List.of(ungrouped.removeFirst()));
             for (int i = 0; i < members.size(); i++) {
-                News member = members.get(i);
-                List<News> related =
+                IdStatus member = members.get(i);
+                List<IdStatus> related =
                         ungrouped.stream().filter(other -> areRelated(member, other)).toList();
                 ungrouped.removeAll(related);
                 members.addAll(related);
@@ -84,11 +84,12 @@ record BugGroups(Map<String, News> news, List<Bug> earlier) {
     }
 
     /// Two ids for the same symptom differ in the faults that they need, so that symptom alone does not relate them.
-    private boolean areRelated(News one, News other) {
+    private boolean areRelated(IdStatus one, IdStatus other) {
         if (!areAlike(one, other)) {
             return false;
         }
-        List<News> alike = news.values().stream().filter(third -> areAlike(one, third)).toList();
+        List<IdStatus> alike =
+                statuses.values().stream().filter(third -> areAlike(one, third)).toList();
         List<Signature> ofOther = symptomsOf(other, alike).map(Symptom::signature).toList();
         return symptomsOf(one, alike)
                 .map(Symptom::signature)
@@ -96,20 +97,20 @@ record BugGroups(Map<String, News> news, List<Bug> earlier) {
                 .anyMatch(ofOther::contains);
     }
 
-    private static boolean areAlike(News one, News other) {
+    private static boolean areAlike(IdStatus one, IdStatus other) {
         return one.state == other.state && one.failsJob == other.failsJob;
     }
 
-    private List<Symptom> listSymptoms(List<News> members) {
+    private List<Symptom> listSymptoms(List<IdStatus> members) {
         return members.stream().flatMap(member -> symptomsOf(member, members)).toList();
     }
 
     /// Returns the symptoms in the runs of an id, without those of tonight's ids outside its group. A frequent known bug would otherwise
     /// join all new ones, and give them its title.
-    private Stream<Symptom> symptomsOf(News one, List<News> group) {
+    private Stream<Symptom> symptomsOf(IdStatus one, List<IdStatus> group) {
         return one.bug.trail().symptoms().stream()
                 .filter(symptom ->
-                        news.values().stream()
+                        statuses.values().stream()
                                 .noneMatch(other ->
                                         other.runs > 0
                                                 && other.hasSymptom(symptom.signature())

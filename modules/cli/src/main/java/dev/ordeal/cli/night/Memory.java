@@ -1,6 +1,6 @@
 package dev.ordeal.cli.night;
 
-import dev.ordeal.cli.night.BugGroups.News;
+import dev.ordeal.cli.night.BugGroups.IdStatus;
 import dev.ordeal.results.night.Bug;
 import dev.ordeal.results.night.Listing;
 import dev.ordeal.results.night.Night;
@@ -25,7 +25,7 @@ final class Memory {
     private final Signatures before;
     private final List<Bug> earlierBugs;
     private final Map<String, Sightings> bugs = new LinkedHashMap<>();
-    private final Map<String, News> news = new LinkedHashMap<>();
+    private final Map<String, IdStatus> statuses = new LinkedHashMap<>();
 
     /// By the id, the reasons why it stays open.
     private final Map<String, List<String>> remarks = new LinkedHashMap<>();
@@ -46,7 +46,9 @@ final class Memory {
                                 id, (same, bug) -> bug.with(bug.trail().repeated(night, passed))));
         progress.bugs().forEach(this::addFound);
         for (Sightings bug : List.copyOf(bugs.values())) {
-            if (!bug.count().gone() && !news.containsKey(bug.signature().id()) && isOfSuite(bug)) {
+            if (!bug.count().gone()
+                    && !statuses.containsKey(bug.signature().id())
+                    && isOfSuite(bug)) {
                 announceUnseen(bug, /* failsJob= */ false);
                 if (hasEnded) {
                     addMissed(bug);
@@ -56,14 +58,14 @@ final class Memory {
         addRelatedIds();
         seen =
                 new BugAccounts(suite, progress.night().sight())
-                        .judge(new BugGroups(news, earlierBugs).group()).stream()
+                        .judge(new BugGroups(statuses, earlierBugs).group()).stream()
                                 .flatMap(bug -> bug.members().stream())
                                 .toList();
     }
 
     Signatures signatures() {
         Stream<Seen> unchanged =
-                before.latest().stream().filter(one -> !news.containsKey(one.id()));
+                before.latest().stream().filter(one -> !statuses.containsKey(one.id()));
         return new Signatures(
                 night,
                 List.copyOf(bugs.values()),
@@ -75,12 +77,22 @@ final class Memory {
         return seen;
     }
 
+    /// Says of each open bug that no run has shown tonight why it is not gone. One id that is still open is reason enough.
     List<String> notes() {
         List<String> notes = new ArrayList<>();
-        for (Seen one : seen) {
-            String campaign = Objects.requireNonNull(one.details()).campaign();
-            for (String remark : remarks.getOrDefault(one.id(), List.of())) {
-                notes.add("%s: %s (%s) %s".formatted(campaign, one.id(), one.title(), remark));
+        for (Bug bug : Bug.group(seen)) {
+            if (bug.members().stream().anyMatch(member -> member.runs() > 0)) {
+                continue;
+            }
+            String campaign = Objects.requireNonNull(bug.lead().details()).campaign();
+            List<String> reasons =
+                    bug.ids().stream()
+                            .flatMap(id -> Stream.ofNullable(remarks.get(id)))
+                            .findFirst()
+                            .orElse(List.of());
+            for (String reason : reasons) {
+                notes.add(
+                        "%s: %s (%s) %s".formatted(campaign, bug.lead().id(), bug.title(), reason));
             }
         }
         return notes;
@@ -96,7 +108,7 @@ final class Memory {
 
     private void announceUnseen(Sightings bug, boolean failsJob) {
         State state = bug.count().gone() ? State.GONE : State.KNOWN;
-        news.put(bug.signature().id(), new News(bug, state, 0, failsJob));
+        statuses.put(bug.signature().id(), new IdStatus(bug, state, 0, failsJob));
     }
 
     /// Several suites may share a results directory.
@@ -119,7 +131,8 @@ final class Memory {
         }
         remember(bug);
         State state = judgeFound(id);
-        news.put(id, new News(bug, state, tonight.count().runs(), suite.failsOn(id, state)));
+        statuses.put(
+                id, new IdStatus(bug, state, tonight.count().runs(), suite.failsOn(id, state)));
     }
 
     private State judgeFound(String id) {
@@ -183,9 +196,9 @@ final class Memory {
     /// Adds the other ids of tonight's bugs, such as one that was gone earlier than the rest.
     private void addRelatedIds() {
         for (Bug bug : earlierBugs) {
-            if (bug.ids().stream().anyMatch(news::containsKey)) {
+            if (bug.ids().stream().anyMatch(statuses::containsKey)) {
                 bug.ids().stream()
-                        .filter(id -> !news.containsKey(id))
+                        .filter(id -> !statuses.containsKey(id))
                         .map(id -> Objects.requireNonNull(bugs.get(id)))
                         .forEach(other -> announceUnseen(other, /* failsJob= */ false));
             }

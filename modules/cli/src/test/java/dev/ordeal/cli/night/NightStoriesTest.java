@@ -80,6 +80,21 @@ final class NightStoriesTest {
     }
 
     @Test
+    void theNotesSpeakOfABugOnceAndOnlyIfNoRunHasShownIt() throws Exception {
+        StoredNights nights = new StoredNights(results);
+        nights.play("2027-02-01", BOTH, NONE);
+
+        nights.play("2027-02-02", List.of(FIRST), NONE);
+        assertThat(latest().notes()).isEmpty();
+
+        nights.play("2027-02-03", NONE, NONE);
+        assertThat(latest().notes())
+                .singleElement()
+                .asString()
+                .contains(FIRST + " (" + TITLE + ") was not seen, but stays open");
+    }
+
+    @Test
     void aNightLeavesTheBugsOfAnotherSuiteAlone() throws Exception {
         StoredNights nights = new StoredNights(results);
         nights.play("2027-02-01", BOTH, NONE);
