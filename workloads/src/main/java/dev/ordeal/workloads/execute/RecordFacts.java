@@ -15,6 +15,7 @@ import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
+import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,8 +27,11 @@ final class RecordFacts {
     private RecordFacts() {}
 
     /// The specification of a run, as the judge and the reports read it.
+    ///
+    /// @param requestedTime the length of the load before the plan was extended
     static RunFacts of(
             Scenario scenario,
+            Duration requestedTime,
             long originNanos,
             OffsetDateTime at,
             String repeat,
@@ -55,7 +59,8 @@ final class RecordFacts {
                 repeat,
                 reservations,
                 bounds,
-                /* ofSearch= */ false);
+                /* ofSearch= */ false,
+                Math.max(0, spec.time().minus(requestedTime).toNanos()));
     }
 
     /// Lists what the reader of a verdict should know about this plan: what the maintainers of the system do not promise under its

@@ -31,6 +31,7 @@ import dev.ordeal.workloads.session.SystemSecrets;
 import dev.ordeal.workloads.session.UserChecks;
 import dev.ordeal.workloads.sim.Coverage;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
@@ -49,6 +50,10 @@ public final class Session {
     private final RunDirectory directory;
     private final SessionOptions options;
     private final OffsetDateTime beganAt;
+
+    /// The length of the load in the first plan. Later plans may be longer.
+    private final Duration requestedTime;
+
     private Scenario scenario;
 
     /// Whether the plan has been stored. From then on, a run that fails keeps its record.
@@ -66,6 +71,7 @@ public final class Session {
             RunDirectory directory,
             SessionOptions options) {
         this.scenario = scenario;
+        this.requestedTime = scenario.spec().time();
         this.beganAt = beganAt;
         this.directory = directory;
         this.options = options;
@@ -231,6 +237,7 @@ public final class Session {
         RunFacts facts =
                 RecordFacts.of(
                         scenario,
+                        requestedTime,
                         originNanos,
                         beganAt,
                         options.output().repeatCommand().apply(directory),

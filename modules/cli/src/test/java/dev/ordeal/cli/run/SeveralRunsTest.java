@@ -173,9 +173,12 @@ final class SeveralRunsTest {
     }
 
     @Test
-    void aSearchAsksForEachKindOfFaultOnce() {
+    void aSearchAsksForEachKindOfFaultOnce() throws IOException {
         assertThat(ordeal(MANY_FAULTS + " --seed 5")).isZero();
         assertThat(out.toString()).contains("the run starts over");
+        assertThat(Files.readString(results.resolve("latest/report.html")))
+                .containsPattern(
+                        "The run took [\\d.]+ s, not 2 s: [^<]*the planned load tested too little, so Ordeal added \\d+ s");
         assertThat(ordeal("replay " + results.resolve("latest"))).isZero();
         assertThat(out.toString()).contains("the replay is the same as the recorded run");
 

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// @param reservations sentences to read with the verdict, such as what the system's maintainers do not promise
 /// @param bounds those that the plan and the cluster know of, and the history does not show
 /// @param ofSearch whether this run is one of a search with several seeds, which needs each kind of fault only once over all of them
+/// @param addedNanos the part of `timeNanos` that Ordeal added, because the run had tested too little
 public record RunFacts(
         String workload,
         String system,
@@ -47,7 +48,8 @@ public record RunFacts(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> reservations,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
                 List<Bound> bounds,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ofSearch) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ofSearch,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) long addedNanos) {
     public RunFacts {
         faults = List.copyOf(faults);
         checks = List.copyOf(checks);
@@ -98,7 +100,13 @@ public record RunFacts(
                 command,
                 reservations,
                 List.of(),
-                false);
+                false,
+                0);
+    }
+
+    /// The length of the load that the user asked for.
+    public long requestedNanos() {
+        return timeNanos - addedNanos;
     }
 
     /// Whether real programs ran in virtual time.
@@ -162,7 +170,8 @@ public record RunFacts(
                 command,
                 reservations,
                 bounds,
-                true);
+                true,
+                addedNanos);
     }
 
     /// The kinds of fault of which at least one strike must have had an effect in this run.

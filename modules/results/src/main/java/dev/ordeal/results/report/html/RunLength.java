@@ -19,11 +19,11 @@ final class RunLength {
     /// Returns the length for a heading, such as `30 s` or `150 s (30 s planned)`. The episodes of an application have no planned length.
     static String describe(RunData run, RunFacts facts) {
         String actual = Descriptions.span(run.history().endNanos());
-        String planned = Descriptions.chosen(facts.timeNanos());
+        String planned = Descriptions.chosen(facts.requestedNanos());
         if (run.isApplication()) {
             return actual;
         }
-        return Math.abs(run.history().endNanos() - facts.timeNanos()) > tolerance(facts)
+        return Math.abs(run.history().endNanos() - facts.requestedNanos()) > tolerance(facts)
                 ? "%s (%s planned)".formatted(actual, planned)
                 : planned;
     }
@@ -31,7 +31,7 @@ final class RunLength {
     /// Returns a sentence on where the additional time went; empty if the run took about as long as planned, or less.
     static Optional<String> explain(RunData run, RunFacts facts) {
         long endNanos = run.history().endNanos();
-        long excessNanos = endNanos - facts.timeNanos();
+        long excessNanos = endNanos - facts.requestedNanos();
         if (run.isApplication() || excessNanos <= tolerance(facts)) {
             return Optional.empty();
         }
@@ -41,6 +41,11 @@ final class RunLength {
         List<String> reasons = new ArrayList<>();
         if (load.fromNanos() > noticeableNanos) {
             reasons.add("the load began after " + Descriptions.span(load.fromNanos()));
+        }
+        if (facts.addedNanos() > 0) {
+            reasons.add(
+                    "the planned load tested too little, so Ordeal added %s with more faults"
+                            .formatted(Descriptions.chosen(facts.addedNanos())));
         }
         if (overtimeNanos > noticeableNanos) {
             reasons.add(
@@ -57,7 +62,7 @@ final class RunLength {
                 "The run took %s, not %s: %s."
                         .formatted(
                                 Descriptions.span(endNanos),
-                                Descriptions.chosen(facts.timeNanos()),
+                                Descriptions.chosen(facts.requestedNanos()),
                                 String.join("; ", reasons)));
     }
 
@@ -75,6 +80,6 @@ final class RunLength {
     }
 
     private static long tolerance(RunFacts facts) {
-        return Math.max(MIN_DIFFERENCE_NANOS, facts.timeNanos() / 5);
+        return Math.max(MIN_DIFFERENCE_NANOS, facts.requestedNanos() / 5);
     }
 }
