@@ -149,7 +149,7 @@ public final class Assumptions {
                                 operations.refused());
         if (!run.expectations().faults().isEmpty()) {
             tested +=
-                    ", %s of %s planned strikes were effective"
+                    ", %s of %s strikes took effect"
                             .formatted(faults.effective(), faults.planned());
         }
         String ended = load.map(LoadEnded::sentence).orElse("");

@@ -75,6 +75,11 @@ public record FaultCounts(List<Kind> kinds) {
         return kinds.stream().mapToInt(Kind::effective).sum();
     }
 
+    /// Counts the effective strikes that Ordeal added for its probes.
+    public int forProbes() {
+        return kinds.stream().mapToInt(Kind::forProbes).sum();
+    }
+
     public int struck() {
         return kinds.stream().mapToInt(Kind::struck).sum();
     }

@@ -43,6 +43,13 @@ final class LongHistoryPageIT {
             tab.await("page.choice.operation && !page.operations.includes(page.choice.operation)");
             assertThat(tab.texts(".trace .row .text"))
                     .contains("#77777 begins: " + Descriptions.what(history.operation(77_777)));
+
+            // The focus must not fall back to the top of the page when its button disappears.
+            tab.open(page, 1400);
+            tab.click("#found button");
+            tab.await("document.activeElement.textContent.startsWith('100,000 operations')");
+            tab.click(".trace .more");
+            tab.await("document.activeElement.matches('.trace .row:nth-child(301)')");
         }
     }
 

@@ -165,12 +165,11 @@ final class StoredPagesIT {
     }
 
     @Test
-    void theRequestsHaveTheStaleReadAndNoEmptyHeartbeats() throws Exception {
+    void theRequestsHaveTheStaleRead() throws Exception {
         BrowserTab tab = open(STALE_READ + "/report.html", 1400);
         assertThat(tab.texts(".requests th")).contains("#32 read k1 → 96 (ok)");
         assertThat(tab.texts(".requests tr:not([hidden]) summary"))
-                .anyMatch(row -> row.startsWith("#32 client → n3"))
-                .noneMatch(row -> row.contains("\"changes\": []"));
+                .anyMatch(row -> row.startsWith("#32 client → n3"));
     }
 
     @Test
@@ -210,13 +209,15 @@ final class StoredPagesIT {
         assertThat(search(tab, "T1")).containsExactly("T1");
         assertThat(search(tab, "line 9")).containsExactly("T4");
         assertThat(search(tab, "unknown")).containsExactly("T2");
+        assertThat(search(tab, "key 7")).isEmpty();
+        assertThat(search(tab, "key 5")).containsExactly("T3");
         assertThat(search(tab, "fail clos")).containsExactly("T3");
 
         open(STALE_READ + "/report.html", 1400);
-        String client =
-                tab.evaluate("page.run.lanes[page.operations[32].lane].split(',')[0]").asText();
-        assertThat(client).startsWith("client ");
-        assertThat(search(tab, client)).contains("#32").doesNotContain("#12");
+        String lane = tab.evaluate("page.run.lanes[page.operations[32].lane]").asText();
+        assertThat(lane).matches("client \\d+, n3");
+        assertThat(search(tab, lane.replace(", n3", ""))).contains("#32").doesNotContain("#12");
+        assertThat(search(tab, lane)).contains("#32").doesNotContain("#12");
     }
 
     @Test

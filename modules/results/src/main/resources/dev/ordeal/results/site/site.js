@@ -66,8 +66,8 @@
     inputs.set(name, input);
     form.append(el("label", { for: "by-" + name }, label, input));
   }
-  /** An address may choose a value that no run has. The filter then gets it as an option, so that it explains the empty table. */
-  function showChoice(input, value) {
+  /** Puts a value into the control of a filter. An address may choose one that no run has; it becomes an option, and so explains the empty table. */
+  function setFilterInput(input, value) {
     if (input.options && ![...input.options].some((option) => option.value === value)) input.append(el("option", {}, value));
     // The search box keeps a space that the reader has just typed.
     if (input.value.trim() !== value) input.value = value;
@@ -256,7 +256,7 @@
   if (site.searches.length) fill("searches", list.searches(site.searches));
   document.querySelector("header").append(...site.notes.map((note) => el("p", { class: "notice" }, note)));
   function show() {
-    for (const [name, input] of inputs) showChoice(input, chosen.get(name) || "");
+    for (const [name, input] of inputs) setFilterInput(input, chosen.get(name) || "");
     const found = matching(), originals = found.filter((run) => !list.isShrunk(run.name)), copies = found.length - originals.length;
     clear.hidden = !chosen.size;
     matched.textContent = (chosen.size ? count(found.length) + " of " : "") + plural(runs.length, "run") + (copies ? `, ${plural(copies, "shrunk copy", "shrunk copies")} among them` : "") + (chosen.has("day") ? " · " + chosen.get("day") : "");

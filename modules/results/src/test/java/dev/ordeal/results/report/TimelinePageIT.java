@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -214,5 +215,42 @@ final class TimelinePageIT {
         assertThat(tab.texts(".excerpt code")).containsSubsequence("leads in term 1", MARKUP);
         assertThat(tab.texts("#clocks text")).contains("n2", "+50.0 ms");
         assertThat(tab.texts(".notice")).isEmpty();
+    }
+
+    @Test
+    void ofClockFaultsWhoseLabelsWouldCollideTheLargestHasOne(@TempDir Path folder)
+            throws Exception {
+        LoggedRun run = new LoggedRun(folder).withStaleRead();
+        Map<Long, Long> offsetMillis = Map.of(1000L, 50L, 1020L, 900L, 1040L, 70L, 3000L, 20L);
+        offsetMillis.forEach((at, millis) -> {
+            run.strike(at, "clock", "fast", "n2");
+            run.nemesis(
+                    at + 9,
+                    "strike-impact",
+                    "'id':%s,'clockRate':6.0,'clockOffsetNanos':%s000000".formatted(at, millis));
+        });
+        run.report("virtual", "linearizable register");
+        BrowserTab tab = Objects.requireNonNull(started);
+        tab.open(run.directory.report(), 1400);
+        tab.click("#timeline .buttons button");
+
+        assertThat(tab.texts("#clocks text"))
+                .filteredOn(text -> text.startsWith("+"))
+                .containsExactly("+900 ms", "+20.0 ms");
+    }
+
+    @Test
+    void aChosenOutcomeLeavesOnlyItsOperationsAndStaysInTheAddress(@TempDir Path folder)
+            throws Exception {
+        BrowserTab tab = open(folder, 1400);
+        tab.evaluate("document.querySelector('#by-outcome').focus()");
+        tab.press("ArrowDown", "ArrowDown", "ArrowDown");
+        String[] unknown = {"#3 begins: write y = v3", "#3 ends: unknown: no answer within 1 s"};
+        assertThat(tab.texts(ROWS))
+                .filteredOn(row -> !row.startsWith("still in force"))
+                .containsExactly(unknown);
+
+        tab.open(URI.create(tab.evaluate("location.href").asText()), 1400);
+        assertThat(tab.texts("#found").getFirst()).startsWith("1 operation and 0 other rows");
     }
 }

@@ -88,7 +88,7 @@ final class ResultsSiteTest {
         List<Run> runs = update();
         String written = Files.readString(page);
         assertThat(update()).isEqualTo(runs);
-        // The page has the time at which it was written.
+        // A page that was written again would differ, because it shows the time of writing.
         assertThat(page).hasContent(written).content().contains(name(run) + "/report.html");
 
         Files.delete(run.report());

@@ -116,8 +116,12 @@ final class SitePageIT {
                 assertThat(tab.texts(".matched")).containsExactly(expected + " of 120 runs");
             }
 
+            tab.click("#filters > button");
+            tab.await("document.activeElement.textContent.startsWith('120 runs')");
+
             tab.open(site.page(), 1400);
             tab.click("#runs .body > button");
+            tab.await("document.activeElement.matches('.runs tbody tr:nth-child(26)')");
             tab.click("th:nth-child(2) button");
             tab.click("#theme");
             List<String> rows = tab.texts(".runs tbody tr");

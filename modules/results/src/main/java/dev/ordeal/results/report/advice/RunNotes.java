@@ -39,14 +39,14 @@ public final class RunNotes {
                 early = entered.phase() == RunPhase.LOAD;
             } else if (event instanceof NemesisEvent.ViolationSeen seen
                     && seen.operation() < history.size()) {
-                notes.add(describe(history, seen, early));
+                notes.add(describeFirstViolation(history, seen, early));
                 break;
             }
         }
         return notes;
     }
 
-    private static String describe(
+    private static String describeFirstViolation(
             History history, NemesisEvent.ViolationSeen seen, boolean early) {
         String what = Descriptions.what(history.operation(seen.operation()));
         return (early

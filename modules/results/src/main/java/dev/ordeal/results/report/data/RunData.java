@@ -34,6 +34,9 @@ import org.jspecify.annotations.Nullable;
 /// What was recorded of a run: its history, its faults, and the records, messages and logs of its nodes. It is immutable, and holds no
 /// result of an analysis.
 public final class RunData {
+    /// Where the whole verdict about a history is.
+    public static final String PRINTED_VERDICT = "the output of ordeal check --json";
+
     private static final int LOG_LINES_PER_NODE = 3_000;
 
     /// The beginning of the run on the clock of the nodes' records; 0 if unknown.
@@ -231,6 +234,11 @@ public final class RunData {
     }
 
     /// Empty if only a history was judged, and nothing is known about its run.
+    /// Says where a reader finds the evidence that a report leaves out. A history without a run has no folder.
+    public String locateFullVerdict() {
+        return facts == null ? PRINTED_VERDICT : "verdict.json";
+    }
+
     public Optional<RunFacts> facts() {
         return Optional.ofNullable(facts);
     }

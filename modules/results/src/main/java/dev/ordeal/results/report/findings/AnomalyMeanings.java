@@ -20,6 +20,9 @@ public final class AnomalyMeanings {
                     " against real time",
                             " Here the cycle also uses that one transaction was acknowledged before another began.");
 
+    private static final String NO_ORDER =
+            "these results fit no order in which each operation takes effect at one moment between its call and its response";
+
     private static final Map<String, String> MEANINGS =
             Map.ofEntries(
                     Map.entry(
@@ -98,8 +101,72 @@ public final class AnomalyMeanings {
                             "a value was read again after it had been replaced, although nobody wrote it again"),
                     Map.entry("two holders", "two clients held a lock at the same time"),
                     Map.entry(
-                            "no order",
-                            "these results fit no order in which each operation takes effect at one moment between its call and its response"));
+                            "read from the future",
+                            "a read returned a value before its write had begun"),
+                    Map.entry(
+                            "torn read",
+                            "one read returned values of several keys that never existed at the same time"),
+                    Map.entry(
+                            "impossible count",
+                            "a counter had a value that no order of its changes produces"),
+                    Map.entry(
+                            "phantom element",
+                            "an operation returned an element that nobody had added"),
+                    Map.entry(
+                            "element from the future",
+                            "an operation returned an element before its addition had begun"),
+                    Map.entry(
+                            "element taken twice",
+                            "two operations took the same element, although it was added once"),
+                    Map.entry(
+                            "missed element",
+                            "an operation found nothing, although an element had to be there"),
+                    Map.entry(
+                            "out of order",
+                            "an answer does not fit the order in which the elements must leave the queue or stack"),
+                    Map.entry(
+                            "duplicate id",
+                            "two calls got the same id, although each must get its own"),
+                    Map.entry(
+                            "ids out of order",
+                            "a call got a smaller id than one that had ended before it began"),
+                    Map.entry(
+                            "too many holders",
+                            "more clients held a permit at the same time than there are permits"),
+                    Map.entry("wrong holder", "the answers of a lock fit no sequence of holders"),
+                    Map.entry(
+                            "fencing token not greater",
+                            "a later holder of a lock got a token that is not greater than an earlier one, so a resource cannot tell which holder is current"),
+                    Map.entry(
+                            "wrong changes",
+                            "a watch reported changes that fit no order of the writes"),
+                    Map.entry(
+                            "wrong refusal",
+                            "an operation was refused, although its condition held at every moment at which it could have taken effect"),
+                    Map.entry(
+                            "impossible balance",
+                            "a read shows balances that no order of the transfers produces"),
+                    Map.entry(
+                            "wrong total",
+                            "the balances of one read do not add up to the money that exists, although transfers only move it"),
+                    Map.entry(
+                            "negative balance",
+                            "an account was overdrawn, although each transfer must check its balance"),
+                    Map.entry("missing balance", "a read lacks an account that exists"),
+                    Map.entry(
+                            "lost element",
+                            "the addition of an element was acknowledged, but the element was missing in the end"),
+                    Map.entry(
+                            "unexpected element",
+                            "an operation returned an element that no addition before it explains"),
+                    Map.entry(
+                            "element twice",
+                            "an element was returned twice, although it was added once"),
+                    Map.entry("impossible read", NO_ORDER),
+                    Map.entry("impossible answer", NO_ORDER),
+                    Map.entry("contradicting reads", NO_ORDER),
+                    Map.entry("contradicting transactions", NO_ORDER),
+                    Map.entry("no order", NO_ORDER));
 
     private AnomalyMeanings() {}
 

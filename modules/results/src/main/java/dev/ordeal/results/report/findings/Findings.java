@@ -12,12 +12,14 @@ import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.report.words.Descriptions;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +81,23 @@ public final class Findings {
             case Verdict.Violated violated -> violated.evidence();
             case Verdict.Undecided undecided -> undecided.progress();
         };
+    }
+
+    /// Returns at most `limit` pieces of evidence, in their order. The kinds take turns, so that a frequent one hides no other.
+    public static List<Evidence> sampleEvidence(Finding finding, int limit) {
+        List<Evidence> pieces = evidence(finding);
+        Map<String, Integer> counts = new HashMap<>();
+        int[] turns = new int[pieces.size()];
+        for (int i = 0; i < turns.length; i++) {
+            turns[i] = counts.merge(pieces.get(i).symptom(), 1, Integer::sum);
+        }
+        return IntStream.range(0, turns.length)
+                .boxed()
+                .sorted(Comparator.comparingInt(i -> turns[i]))
+                .limit(limit)
+                .sorted()
+                .map(pieces::get)
+                .toList();
     }
 
     /// The violated findings, beginning with that of the verdict, and then the undecided ones that show how far they got.

@@ -31,7 +31,8 @@ public record MistakeTable(List<Row> rows) {
         return new MistakeTable(rows);
     }
 
-    /// Returns a line for each of these mistakes, with its opportunities or the reason why it had none.
+    /// Returns a line for each mistake that the system might make, with the number of times that the run gave it the chance, or the
+    /// reason why it gave it none.
     public static List<String> describe(List<TestedMistake> mistakes) {
         return mistakes.stream()
                 .map(MistakeTable::toRow)

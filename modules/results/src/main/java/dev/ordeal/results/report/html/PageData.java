@@ -10,6 +10,7 @@ import dev.ordeal.checker.commit.UnknownOutcome;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.sufficiency.FaultCounts;
 import dev.ordeal.results.page.HtmlPage;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.report.Guidance;
@@ -174,6 +175,8 @@ final class PageData {
     private Map<String, Object> all(Map<String, Object> sections) {
         BitSet chosen = chosen(run.judgement());
         Map<String, Object> json = new LinkedHashMap<>();
+        json.put("isRun", run.facts().isPresent());
+        json.put("fullVerdict", run.data().locateFullVerdict());
         json.put("timed", history.timed());
         json.put("lateLogs", run.data().hasLateLogs());
         json.put("beginNanos", beginNanos());
@@ -210,6 +213,10 @@ final class PageData {
         totals.put("ok", all.count(Outcome.OK));
         totals.put("failed", all.count(Outcome.FAILED));
         totals.put("unknown", all.count(Outcome.UNKNOWN));
+        FaultCounts faults = FaultCounts.of(history);
+        totals.put("strikes", faults.planned());
+        totals.put("effective", faults.effective());
+        totals.put("forProbes", faults.forProbes());
         totals.put("p50Nanos", history.timed() ? all.latency(50) : null);
         totals.put("p99Nanos", history.timed() ? all.latency(99) : null);
         return totals;
@@ -224,7 +231,7 @@ final class PageData {
         shown.put("moot", Findings.isMoot(finding, run.judgement()));
         shown.put(
                 "evidence",
-                Lists.first(pieces, MAX_EVIDENCE).stream()
+                Findings.sampleEvidence(finding, MAX_EVIDENCE).stream()
                         .map(piece -> shown(finding, piece))
                         .toList());
         shown.put("evidenceLeftOut", Math.max(0, pieces.size() - MAX_EVIDENCE));
@@ -343,7 +350,7 @@ final class PageData {
         }
         TreeSet<Integer> core = new TreeSet<>();
         for (Finding finding : judgement.findings()) {
-            for (Evidence piece : Lists.first(Findings.evidence(finding), MAX_EVIDENCE)) {
+            for (Evidence piece : Findings.sampleEvidence(finding, MAX_EVIDENCE)) {
                 core.addAll(Findings.shown(history, finding, piece, MAX_EVIDENCE_OPERATIONS));
             }
         }

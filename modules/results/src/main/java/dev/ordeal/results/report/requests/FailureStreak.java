@@ -48,7 +48,8 @@ public record FailureStreak(List<Operation> failures, List<Operation> interrupte
                 .filter(failures -> !failures.isEmpty())
                 .min(Comparator.comparingInt(failures -> failures.getFirst().index()))
                 .map(failures ->
-                        new FailureStreak(failures, interrupted(run, failures.getFirst())));
+                        new FailureStreak(
+                                failures, findLastCallBeforeStrike(run, failures.getFirst())));
     }
 
     /// The operations between the successes before and after one of them.
@@ -63,7 +64,8 @@ public record FailureStreak(List<Operation> failures, List<Operation> interrupte
                 .toList();
     }
 
-    private static List<Operation> interrupted(RunData run, Operation firstFailure) {
+    /// Finds the operation that the last strike before the first failure may have interrupted; empty if there is none.
+    private static List<Operation> findLastCallBeforeStrike(RunData run, Operation firstFailure) {
         return run.timeline.struck().reversed().stream()
                 .filter(strike -> strike.fromNanos() <= firstFailure.invokedNanos())
                 .limit(1)

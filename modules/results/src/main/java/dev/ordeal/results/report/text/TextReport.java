@@ -27,6 +27,7 @@ import dev.ordeal.results.report.advice.UncheckedErrors;
 import dev.ordeal.results.report.cause.Cause;
 import dev.ordeal.results.report.cause.Explanation;
 import dev.ordeal.results.report.data.Figures;
+import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.findings.LongestOrder;
 import dev.ordeal.results.report.findings.MistakeTable;
@@ -77,12 +78,14 @@ public final class TextReport {
     private final Function<Evidence, List<String>> writers;
     private final UnaryOperator<String> caller;
     private final Function<NodeFact, String> timeOfFact;
+    private final String fullVerdict;
 
     private TextReport(History history) {
         this.history = history;
         writers = piece -> List.of();
         caller = "process "::concat;
         timeOfFact = fact -> "";
+        fullVerdict = RunData.PRINTED_VERDICT;
     }
 
     private TextReport(ReportedRun run) {
@@ -90,6 +93,7 @@ public final class TextReport {
         writers = run::otherWriters;
         caller = run.data()::caller;
         timeOfFact = run.data()::timeOf;
+        fullVerdict = run.data().locateFullVerdict();
     }
 
     /// The whole text, with a line feed at its end.
@@ -248,7 +252,7 @@ public final class TextReport {
                 evidence("  ", finding, group.getFirst(), said);
                 others(finding, group);
             }
-            more("  ", groups.size() - MAX_EVIDENCE, "kind", " of evidence in verdict.json");
+            more("  ", groups.size() - MAX_EVIDENCE, "kind", " of evidence in " + fullVerdict);
         }
     }
 
@@ -271,7 +275,7 @@ public final class TextReport {
         String kind = "  The same kind, " + Findings.title(finding, similar.getFirst()) + ", ";
         List<@Nullable Object> keys = similar.stream().map(this::key).toList();
         if (keys.contains(null) || keys.stream().distinct().count() < keys.size()) {
-            line(kind + Plural.of(more, "time") + " more in verdict.json");
+            line(kind + Plural.of(more, "time") + " more in " + fullVerdict);
             return;
         }
         List<String> named =
@@ -425,7 +429,7 @@ public final class TextReport {
         }
         FaultCounts counts = FaultCounts.of(history);
         String effective = counts.effective() + " of " + counts.planned();
-        line("\nFaults: " + effective + " planned strikes took effect");
+        line("\nFaults: " + effective + " strikes took effect");
         counts.kinds().forEach(kind -> line("  " + kind.sentence()));
         StrikeReport.of(history).remarks().forEach(remark -> line("  " + remark));
         // A valid run has nothing to explain, and the page has each fault.

@@ -124,6 +124,7 @@ const page = (() => {
     for (const link of document.querySelectorAll(".crumbs a")) link.setAttribute("href", link.getAttribute("href").replace("../", ""));
   }
   (() => {
+    if (filter.hasTransactions) byId("find")?.setAttribute("placeholder", "Search: T12, key 3, failed");
     byId("sentence").classList.toggle("long", byId("sentence").textContent.length > 160);
     const t = run.totals;
     const tiles = [
@@ -132,7 +133,7 @@ const page = (() => {
       ["Length", span(run.endNanos), null],
     ];
     if (run.strikes.length) {
-      tiles.push(["Faults that took effect", run.strikes.filter((s) => s.effective === true).length + " of " + run.strikes.length, null]);
+      tiles.push(["Faults that took effect", t.effective + " of " + t.strikes, t.forProbes ? `(${t.forProbes} for probes)` : null]);
     }
     if (t.p50Nanos !== null) tiles.push(["Latency p50 · p99 (ok)", span(t.p50Nanos) + " · " + span(t.p99Nanos), null]);
     function share(n) { return t.operations && n ? (100 * n / t.operations).toFixed(n === t.operations ? 0 : 1) + " %" : null; }

@@ -28,18 +28,18 @@
       if (one.core.length) block.append(picture(one));
       // A cycle has already listed its transactions.
       if (one.core.length && !one.steps.length) block.append(operationsInvolved(one));
-      if (one.operationsLeftOut) block.append(el("p", { class: "hint" }, "and " + plural(one.operationsLeftOut, "operation") + " more, all in verdict.json"));
+      if (one.operationsLeftOut) block.append(el("p", { class: "hint" }, "and " + plural(one.operationsLeftOut, "operation") + " more, all in " + run.fullVerdict));
       if (one.writers.length) block.append(el("h4", {}, "Who wrote what they read"), el("ul", { class: "reasons" }, one.writers.map((w) => el("li", {}, w))));
       const logged = one.facts.filter((f) => f.incarnation < 0);
       if (logged.length < one.facts.length) block.append(nodeFacts({ facts: one.facts.map((f, i) => ({ ...f, time: one.factTimes[i] })).filter((f) => f.incarnation >= 0) }));
       // Beside operations, these lines only explain, which the next section does with more of them.
       const hasExcerpt = first && one.core.length && document.getElementById("node-lines");
       if (logged.length && !hasExcerpt) block.append(el("h4", {}, "What the nodes wrote to their logs"), table(null, ["Node", "Line"], logged.map((f) => [f.node, el("code", {}, f.what)]), ["time"]));
-      if (one.factsLeftOut) block.append(el("p", { class: "hint" }, "and " + plural(one.factsLeftOut, "record") + " more, all in verdict.json"));
+      if (one.factsLeftOut) block.append(el("p", { class: "hint" }, "and " + plural(one.factsLeftOut, "record") + " more, all in " + run.fullVerdict));
       if (one.unknownOutcomes.length) block.append(el("h4", {}, "The nodes' records of operations with an unknown outcome"), el("ul", { class: "reasons" }, one.unknownOutcomes.map((f) => el("li", {}, f))));
       if (one.order) block.append(longestOrder(one));
     }
-    if (finding.evidenceLeftOut) body.append(el("p", { class: "hint" }, "and " + plural(finding.evidenceLeftOut, "more piece") + " of evidence in verdict.json"));
+    if (finding.evidenceLeftOut) body.append(el("p", { class: "hint" }, "and " + plural(finding.evidenceLeftOut, "more piece") + " of evidence in " + run.fullVerdict));
   }
 
   /** Only the evidence of the headline is open. The rest has one line for each check and rule. */

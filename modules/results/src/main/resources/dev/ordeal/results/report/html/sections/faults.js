@@ -38,7 +38,7 @@
   }
   const bare = !data.nodes.length && !run.strikes.length && !data.phases.length && !leaders.length && !run.disturbances.length;
   stage.hidden = bare;
-  if (!run.strikes.length) body.append(el("p", { class: "hint" }, "No fault was struck in this run."));
+  if (!run.strikes.length) body.append(el("p", { class: "hint" }, run.isRun ? "No fault was struck in this run." : "This history records no faults."));
   if (!bare) redraws.push(() => {
     const width = stage.clientWidth || 1000, x = scale(width);
     const picture = svg("svg", { width, role: "img", "aria-label": "Faults, leaders and nodes over time; the list below has the same data" });

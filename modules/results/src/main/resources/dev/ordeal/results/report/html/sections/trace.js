@@ -25,7 +25,7 @@
   const onlyEvidence = el("input", { id: "only-evidence", type: "checkbox" });
   const kinds = new Map(Object.keys(RowFilter.KINDS).filter((kind) => kind === "operation" || data.rows.some((row) => row.kind === kind))
     .map((kind) => [kind, el("input", { id: "show-" + kind, type: "checkbox" })]));
-  const controls = el("div", { class: "controls" }, el("label", {}, "Service ", service), el("label", {}, "Outcome ", outcome),
+  const controls = el("div", { class: "controls" }, machines.length ? el("label", {}, "Service ", service) : null, el("label", {}, "Outcome ", outcome),
     [...kinds].map(([kind, box]) => el("label", {}, box, " " + RowFilter.KINDS[kind])), hasEvidence ? el("label", {}, onlyEvidence, " only the evidence") : null);
   controls.addEventListener("input", (event) => {
     filter.service = service.value;
@@ -157,7 +157,8 @@
   }
 
   function showRows() {
-    const [allOperations, allRows] = [findOperations(), filter.findRows(data.rows)];
+    // Other rows have no outcome, so that filter leaves them only around a chosen operation.
+    const [allOperations, allRows] = [findOperations(), filter.outcome && !choice.operation ? [] : filter.findRows(data.rows)];
     const operations = allOperations.filter((o) => (choice.operation ? o === choice.operation : report.overlapsView(o.invoked, o.until)));
     const rows = allRows.filter(isInView), gaps = findGaps();
     const around = filter.findRows([...findInForce(), ...(choice.operation ? findContext() : [])]);
