@@ -148,6 +148,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
         directory.write(
                 RecordFacts.of(
                                 judged,
+                                judged.spec().time(),
                                 0,
                                 OffsetDateTime.now(ZoneId.systemDefault()),
                                 "",
