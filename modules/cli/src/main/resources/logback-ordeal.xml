@@ -1,5 +1,5 @@
 <!-- Logs of Ordeal and its libraries go to tool.log in the run directory. Commands without a run log nothing.
-     This file is not named logback.xml because the node, on the same class path, has a file of this name. -->
+     This file is not named logback.xml because it would then configure every project that has this jar on its class path. -->
 <configuration>
   <!-- On a full disk, logback would print its own troubles on the terminal. -->
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>

@@ -1,5 +1,11 @@
-<!-- Integration tests see the service's logback.xml twice: through Maven, and through the manifest of ordeal.jar.
-     Logback warns about that unless it finds this file first. -->
 <configuration>
-  <include resource="logback.xml"/>
+  <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
+    <target>System.err</target>
+    <encoder>
+      <pattern>%d{HH:mm:ss.SSS} %-5level %logger{20} %msg%n</pattern>
+    </encoder>
+  </appender>
+  <root level="WARN">
+    <appender-ref ref="stderr"/>
+  </root>
 </configuration>

@@ -32,7 +32,7 @@ final class PageShell {
         Path ordeal =
                 Files.writeString(
                         bin.resolve("ordeal"),
-                        "#!/bin/sh\nexec '%s' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp '%s' dev.ordeal.cli.Main \"$@\"\n"
+                        "#!/bin/sh\nexec '%s' -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dlogback.configurationFile=logback-ordeal.xml -cp '%s' dev.ordeal.cli.Main \"$@\"\n"
                                 .formatted(
                                         Path.of(System.getProperty("java.home"), "bin", "java"),
                                         NewJvm.ORDEAL_JAR));

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.system;
 
+import dev.ordeal.nemesis.ChildLogging;
 import dev.ordeal.nemesis.NodeId;
 import java.io.File;
 import java.net.URI;
@@ -81,6 +82,8 @@ public record Launch(
                 .forEach(classPath::add);
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        ChildLogging.listProperties(main)
+                .forEach((name, value) -> command.add("-D" + name + "=" + value));
         command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), main.getName()));
         command.addAll(List.of(arguments));
         return of(command);

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.execute;
 
+import dev.ordeal.nemesis.ChildLogging;
 import dev.ordeal.virtual.agent.ChildJvm;
 import dev.ordeal.virtual.agent.Debugger;
 import dev.ordeal.virtual.agent.KeptClasses;
@@ -110,6 +111,7 @@ final class SimulatedJvmMain {
             ordeal.surroundings.output(
                     line -> (line.startsWith(InsideRun.PROGRESS) ? answers : log).println(line),
                     log::println);
+            ordeal.surroundings.properties(ChildLogging.listProperties(SimulatedJvmMain.class));
             ordeal.shares(JSON);
             ordeal.reuse(classes);
             ordeal.makeObserver();

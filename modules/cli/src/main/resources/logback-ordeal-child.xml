@@ -1,4 +1,4 @@
-<!-- What a node has to say. Standard output is for the one line that it serves. -->
+<!-- The log of a simulation, and of a Java node that runs with the class path of the command line and has no logback.xml. -->
 <configuration>
   <appender name="stderr" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
