@@ -58,23 +58,10 @@ final class Commands {
             comment("In the run, this request " + step.reading().remark() + ".");
         }
         List<String> words =
-                new ArrayList<>(List.of("curl", "$(options %s %s)".formatted(jar, response)));
-        int redirects = step.reading().redirects();
-        boolean hasBody = !step.body().text().isEmpty() || !step.body().parts().isEmpty();
-        if (redirects > 0) {
-            words.add("-L --max-redirs " + redirects);
-        }
-        // With -X, curl would keep POST after a redirect.
-        if (step.method().equals("HEAD")) {
-            words.add("-I");
-        } else if (redirects == 0 || !hasBody || !step.method().equals("POST")) {
-            words.add(
-                    "-X "
-                            + (step.method().matches("[A-Z]+")
-                                    ? step.method()
-                                    : Word.of(step.method())));
-        }
-        words.add(address(step.target(), server, values));
+                beginCommand(
+                        step,
+                        address(step.target(), server, values),
+                        "$(options %s %s)".formatted(jar, response));
         step.headers()
                 .forEach((name, text) -> {
                     // The credentials fill this header, and an empty one would override them.
@@ -99,6 +86,29 @@ final class Commands {
         Map<String, Value> kept = new LinkedHashMap<>();
         step.reading().kept().forEach(value -> kept.put(value.name(), keep(value, jar, response)));
         return kept;
+    }
+
+    /// Returns the words of a request before its headers. With `-X`, curl would keep the method after a 303, so the script follows
+    /// such a redirect itself.
+    private static List<String> beginCommand(Step step, String url, String options) {
+        int redirects = step.reading().redirects();
+        String method = step.method().matches("[A-Z]+") ? step.method() : Word.of(step.method());
+        boolean hasBody = !step.body().text().isEmpty() || !step.body().parts().isEmpty();
+        boolean isImplied = method.equals("HEAD") || method.equals(hasBody ? "POST" : "GET");
+        if (redirects > 0 && !isImplied) {
+            return new ArrayList<>(List.of("follow " + redirects, method, url, options));
+        }
+        List<String> words = new ArrayList<>(List.of("curl", options));
+        if (redirects > 0) {
+            words.add("-L --max-redirs " + redirects);
+        }
+        if (method.equals("HEAD")) {
+            words.add("-I");
+        } else if (redirects == 0) {
+            words.add("-X " + method);
+        }
+        words.add(url);
+        return words;
     }
 
     private static Encoding encoding(Step step) {

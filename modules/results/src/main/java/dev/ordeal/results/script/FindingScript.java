@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// damage, and the reads that show it. It repeats a race until it goes wrong. It injects no fault.
 public final class FindingScript {
     private static final int MAX_FIELDS = 3;
-    private static final Pattern FUNCTION = Pattern.compile("(?m)^(\\w+)\\(\\) \\{");
+    private static final Pattern FUNCTION = Pattern.compile("(?m)^(\\w+)\\(\\) [{(]");
 
     /// The operations of a finding.
     ///
@@ -404,7 +404,7 @@ public final class FindingScript {
         for (String function : functions().reversed()) {
             Matcher name = FUNCTION.matcher(function);
             if (name.find()
-                    && Pattern.compile("(?m)(^|\\$\\(|\\| )" + name.group(1) + "[ )]")
+                    && Pattern.compile("(?m)(^ *|\\$\\(|\\| )" + name.group(1) + "[ )]")
                             .matcher(used)
                             .find()) {
                 needed.addFirst(function.strip());

@@ -1,6 +1,23 @@
 # Options for a request of the user $1, whose response gets the name $2.
 options() { rm -f "$2.head"; : > "$2.body"; [ "$1" = nobody ] || echo "-b $1"; echo "-c $1 -gsS --max-time 60 -D $2.head -o $2.body"; }
 
+# Sends a request with the method $2 to the URL $3, and follows up to $1 redirects as a browser does. The further arguments are for curl.
+follow() (
+  left=$1 method=$2 target=$3; shift 3
+  while reply=$(curl -X "$method" --proto =http,https -w '%{http_code} %{redirect_url}' "$@" "$target") && [ "${reply#* }" ] && [ "$left" -gt 0 ]; do
+    dropped='^$' option=
+    case "$method $reply" in *' 303 '* | 'POST 30'[12]*) method=GET dropped='^(--data-raw|--form-string|-F|-H content-type:)' ;; esac
+    [ "$(printf %s "$target" | cut -d / -f 1-3)" = "$(printf %s "${reply#* }" | cut -d / -f 1-3)" ] || dropped="$dropped|^(-u|-H (authorization|cookie):)"
+    left=$((left - 1)) target=${reply#* }
+    for word; do
+      shift
+      case $option$word in -H | -u | -F | --form-string | --data-raw) [ "$option" ] || { option=$word; continue; } ;; esac
+      [ "$option" ] && printf '%s %s\n' "$option" "$word" | head -n 1 | grep -qiE -e "$dropped" || set -- "$@" ${option:+"$option"} "$word"
+      option=
+    done
+  done
+)
+
 status() { awk '/^HTTP\// { code = $2 } END { print code }' "$1.head" 2> /dev/null; }
 
 show() { printf '%s: HTTP %s %s\n' "$2" "$(status "$1")" "$(head -c 2000 "$1.body" | tr -d '\000-\037')"; }

@@ -59,6 +59,9 @@ final class FindingScriptIT {
 
     private String authorization = "";
 
+    /// The beginning of each `Location`.
+    private String redirectOrigin = "";
+
     @BeforeEach
     void start() throws IOException {
         server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -86,6 +89,13 @@ final class FindingScriptIT {
             exchange.getResponseHeaders().add("X-Ticket", "t-1");
         } else if (path.startsWith("/likes/") && exchange.getRequestMethod().equals("POST")) {
             likes.merge(path, 1, (count, one) -> likes.size() == losingKey ? count : count + one);
+        }
+        if (path.startsWith("/moved/")) {
+            String[] statusAndRest = path.substring("/moved/".length()).split("/", 2);
+            exchange.getResponseHeaders().add("Location", redirectOrigin + "/" + statusAndRest[1]);
+            exchange.sendResponseHeaders(Integer.parseInt(statusAndRest[0]), -1);
+            exchange.close();
+            return;
         }
         byte[] body =
                 StoredJson.JSON.writeValueAsBytes(
@@ -241,6 +251,50 @@ final class FindingScriptIT {
                 .startsWith("exit 2")
                 .contains(operation + ": HTTP 401, but in the run: done")
                 .doesNotContain("Not reproduced");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PUT /moved/303/end, -H, false, GET /end null [Bearer] ",
+        "DELETE /moved/303/end, '', false, GET /end null [Bearer] ",
+        "POST /moved/302/end, '', false, GET /end null [Bearer] ",
+        "PATCH /moved/307/moved/303/end, x, false, GET /end null [Bearer] ",
+        "PUT /moved/301/moved/308/end, -u, false, PUT /end null [Bearer] -u",
+        "PUT /moved/307/end, x, true, PUT /end null null x"
+    })
+    void aRedirectIsFollowedAsInTheRun(String line, String body, boolean isToOtherHost, String last)
+            throws IOException, InterruptedException {
+        redirectOrigin = isToOtherHost ? "http://localhost:" + server.getAddress().getPort() : "";
+        String[] request = line.split(" ", 2);
+        Step change =
+                new Step(
+                        request[0],
+                        request[1],
+                        Map.of("Authorization", "Bearer"),
+                        "",
+                        new Body(body, false, List.of()),
+                        new Reading(List.of(), "", List.of(), 2, ""));
+        History history = history("change");
+        RequestTemplates templates =
+                new RequestTemplates(
+                        Map.of("change", template(change)),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        true,
+                        0,
+                        "");
+
+        assertThat(
+                        run(
+                                FindingScript.of(
+                                        templates,
+                                        history,
+                                        1,
+                                        new FindingScript.Case(
+                                                history.operations(), false, List.of(), null))))
+                .startsWith("exit 0\nchange: HTTP 200");
+        assertThat(received.getLast().strip()).isEqualTo(last);
     }
 
     @Test
