@@ -2,10 +2,13 @@ package dev.ordeal.junit;
 
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.workloads.session.JudgedRun;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -14,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The result of a run, a search, a replay or a retest of a whole system.
 ///
-/// @param text what the user reads
+/// @param text what the user reads. It is masked here, because a build prints it and stores it in its own reports
 /// @param judged null if no single run stands for the result, as after a search that found nothing
 /// @param run the record of that run
 /// @param report the page of that run, or of the search; null: none
@@ -26,6 +29,9 @@ record SystemOutcome(
         @Nullable RunDirectory run,
         @Nullable Path report,
         @Nullable Path kept) {
+    SystemOutcome {
+        text = Secrets.KNOWN.withoutKnownValues(text);
+    }
 
     static SystemOutcome of(JudgedRun judged, RunDirectory run) {
         return new SystemOutcome(
@@ -87,6 +93,19 @@ record SystemOutcome(
     /// Masks the secrets and the control characters in a sentence that may quote a log.
     static String toSafeLine(String sentence) {
         return Secrets.KNOWN.masked(Printable.line(sentence));
+    }
+
+    /// Returns a failure that a build may print. One that quotes a secret, as from the log of a node, is replaced and loses its causes.
+    static RuntimeException maskFailure(RuntimeException failure) {
+        StringWriter printed = new StringWriter();
+        failure.printStackTrace(new PrintWriter(printed));
+        if (Secrets.KNOWN.findIn(printed.toString()).isEmpty()) {
+            return failure;
+        }
+        RuntimeException masked =
+                new ClusterException(Secrets.KNOWN.masked(String.valueOf(failure.getMessage())));
+        masked.setStackTrace(failure.getStackTrace());
+        return masked;
     }
 
     SystemOutcome keptIn(Path file) {

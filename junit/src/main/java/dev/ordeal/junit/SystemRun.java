@@ -7,6 +7,7 @@ import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.guided.Exploration;
 import dev.ordeal.search.guided.Journal;
+import dev.ordeal.search.guided.SearchDirectory;
 import dev.ordeal.search.guided.SearchSummary;
 import dev.ordeal.search.guided.Space;
 import dev.ordeal.search.regression.Regression;
@@ -106,9 +107,8 @@ record SystemRun(Path results, SessionOptions sessions) {
                         return true;
                     }
                 };
-        Path directory =
-                results.resolve("searches")
-                        .resolve(space.base().with(List.of()).title().replace("-no-faults", ""));
+        String title = space.base().with(List.of()).title().replace("-no-faults", "");
+        Path directory = SearchDirectory.create(results, title).path();
         SearchSummary summary;
         try (Journal journal = Journal.begin(directory, space.base(), null)) {
             summary =

@@ -90,6 +90,8 @@ final class SystemStart {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new ClusterException("the test was interrupted", e);
+        } catch (RuntimeException e) {
+            throw SystemOutcome.maskFailure(e);
         } finally {
             Instances.remove(testName.toString());
         }
