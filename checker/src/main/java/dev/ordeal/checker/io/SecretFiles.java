@@ -16,12 +16,12 @@ public final class SecretFiles {
     /// A larger file is a program or data.
     private static final int MAX_BYTES = 64 << 10;
 
-    /// What the variable or its value must mention. The history of a shell and the files of a CI job are not a node's settings.
-    private static final Pattern OF_SETTINGS =
+    /// Matches a `NAME=VALUE` that may name a file with settings. The history of a shell and the files of a CI job are not a node's settings.
+    private static final Pattern NAMES_SETTINGS_FILE =
             Pattern.compile(
                     "(?is)(?!HISTFILE=|GITHUB_(?!TOKEN)|_=).*(file|path|conf|env|rc=|setting|secret|token|pass|pw|cred|key|auth).*");
 
-    /// What says that a variable names a file, or that the file has several values.
+    /// The end that is removed from a variable to get the name of its setting: `DB_PASSWORD` for `DB_PASSWORD_FILE`, `SECRET` for `SECRETS`.
     private static final Pattern SUFFIX =
             Pattern.compile(
                     "(?i)((?<=secret|token|password|key)s)?[_.-]*(file|filename|path|location)?$");
@@ -40,7 +40,7 @@ public final class SecretFiles {
     /// @param directory against which a relative path is resolved
     public static List<Map.Entry<String, String>> read(
             String variable, String path, Path directory) {
-        if (!OF_SETTINGS.matcher(variable + "=" + path).matches()) {
+        if (!NAMES_SETTINGS_FILE.matcher(variable + "=" + path).matches()) {
             return List.of();
         }
         try {

@@ -1,6 +1,7 @@
 package dev.ordeal.checker.io;
 
 import java.util.List;
+import java.util.Optional;
 
 /// Receives what a run sends, prints and keeps, and picks out the secrets, which reports must mask. Thread-safe.
 public interface SecretSink {
@@ -31,6 +32,11 @@ public interface SecretSink {
 
     /// Adds the values that a path, a body or the output of a command labels as secrets.
     void addText(String text);
+
+    /// Returns the sink for the commands and variables with which nodes are started; empty if their secrets are known already.
+    default Optional<SecretSink> forSettings() {
+        return Optional.empty();
+    }
 
     /// Adds the secrets in a command line: those after an option, and those in a word such as `DB_PASSWORD=…`.
     default void addCommand(List<String> words) {

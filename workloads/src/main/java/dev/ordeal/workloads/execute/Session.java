@@ -92,7 +92,7 @@ public final class Session {
         OffsetDateTime now =
                 OffsetDateTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.MILLIS);
         RunDirectory directory = RunDirectory.create(results, now.toLocalDateTime(), title);
-        QuotedSecrets.begin(directory, SystemSecrets.listSecretVariables());
+        QuotedSecrets.writeProvisional(directory, SystemSecrets.listSecretVariables());
         return new Session(scenario, now, directory, options);
     }
 

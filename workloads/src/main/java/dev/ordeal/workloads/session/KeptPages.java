@@ -5,6 +5,7 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.results.publish.MaskedPlace;
+import dev.ordeal.results.publish.UnlistedFailures;
 import dev.ordeal.results.record.QuotedSecrets;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.Secrets;
@@ -21,7 +22,7 @@ import java.util.stream.Collectors;
 /// The reason why the pages of a run must not be rewritten: its record does not list its secrets, and this process may not know them.
 ///
 /// @param missingVariables those of the run that this process lacks; empty if the record does not say which it had
-/// @param hidesSentences whether what the checks say may quote such a secret too
+/// @param hidesSentences whether the sentences of the checks must not be printed either, because they may quote such a secret
 record KeptPages(List<String> missingVariables, boolean hidesSentences) {
     private static final int MAX_NAMES = 5;
 
@@ -43,9 +44,13 @@ record KeptPages(List<String> missingVariables, boolean hidesSentences) {
                 inputs.map(stored -> stored.listMissingVariables(environment)).orElse(List.of());
         Optional<Set<MaskedPlace>> masked = MaskedPlace.readFrom(run);
         if (masked.isEmpty()) {
-            // No page shows what was masked, so the names have to tell.
+            // No page shows what was masked. Only the names of the variables and the index can
+            // tell.
             List<String> secret = missing.stream().filter(Secrets::isSecretName).toList();
-            return secret.isEmpty() ? Optional.empty() : Optional.of(new KeptPages(secret, true));
+            boolean knowsFailure = UnlistedFailures.around(run).registerSecrets(run);
+            return secret.isEmpty() && knowsFailure
+                    ? Optional.empty()
+                    : Optional.of(new KeptPages(secret, true));
         }
         if (!missing.isEmpty()) {
             return Optional.of(new KeptPages(missing, !masked.get().isEmpty()));

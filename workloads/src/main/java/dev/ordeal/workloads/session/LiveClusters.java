@@ -99,12 +99,14 @@ public final class LiveClusters {
                         .failingOn(scenario.rules().judging().keptLogLines());
         // A simulation shows nothing itself: its parent process reads the secrets from the record.
         Consumer<String> onSecret = spec.cluster().isVirtual() ? secret -> {} : Secrets.KNOWN::add;
+        Map<String, Boolean> declared = RunPreferences.of(wanted.system()).secretNames();
+        // A description shows the settings of its nodes before the run. An adapter does not.
         wanted =
                 wanted.withSecrets(
-                        RecordedSecrets.createSink(
-                                wanted.directory(),
-                                RunPreferences.of(wanted.system()).secretNames(),
-                                onSecret));
+                        RunOrigin.isDescription(spec.system())
+                                ? RecordedSecrets.createSink(wanted.directory(), declared, onSecret)
+                                : RecordedSecrets.createSinkWithSettings(
+                                        wanted.directory(), declared, onSecret));
         if (scenario.plan().upgrade().isPresent()) {
             wanted = wanted.upgrading(versions(spec, wanted.system()));
         }

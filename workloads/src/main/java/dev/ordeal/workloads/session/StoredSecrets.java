@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.session;
 
 import dev.ordeal.results.publish.MaskedPlace;
+import dev.ordeal.results.publish.UnlistedFailures;
 import dev.ordeal.results.record.QuotedSecrets;
 import dev.ordeal.results.record.RecordedSecrets;
 import dev.ordeal.results.record.RunDirectory;
@@ -9,7 +10,6 @@ import dev.ordeal.results.record.StoredJson;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
 
 /// Tells [Secrets#KNOWN] the secrets in stored results, before a command prints from them. Each method throws a `RecordException` if a
 /// list of secrets cannot be read.
@@ -32,10 +32,8 @@ public final class StoredSecrets {
             return;
         }
         SystemSecrets.registerEnvironment();
-        List<String> sentences = readSentences(run);
-        for (MaskedPlace place : MaskedPlace.readFrom(run).orElse(Set.of())) {
-            sentences.forEach(sentence -> place.findValuesIn(sentence).forEach(Secrets.KNOWN::add));
-        }
+        MaskedPlace.registerValuesIn(readSentences(run), run);
+        UnlistedFailures.around(run).registerSecrets(run);
     }
 
     private static List<String> readSentences(RunDirectory run) {

@@ -67,7 +67,7 @@ final class KeptPagesTest {
     @Test
     void aKilledRunNeedsItsVariablesUntilItsListIsComplete() {
         RunDirectory run = new RunDirectory(folder);
-        QuotedSecrets.begin(run, List.of("API_TOKEN"));
+        QuotedSecrets.writeProvisional(run, List.of("API_TOKEN"));
         assertThat(decide(Map.of(), "")).contains(new KeptPages(List.of("API_TOKEN"), true));
 
         QuotedSecrets.complete(run);

@@ -44,7 +44,7 @@ final class BugPlans {
         NumberedPaths paths = new NumberedPaths(results.resolve(folder), name, ".json");
         PrivateFolders.createIn(results, paths.parent());
         Path file = written.computeIfAbsent(paths.get(1), _ -> findNext(paths));
-        RecordedSecrets.addQuoted(results, plan.strikes().toString());
+        RecordedSecrets.storeQuotedSecrets(results, plan.strikes().toString());
         Plans.write(plan, file);
         RunOrigin.writeBeside(file, plan.spec());
         return folder + "/" + file.getFileName();

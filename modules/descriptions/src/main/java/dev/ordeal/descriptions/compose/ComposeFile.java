@@ -327,8 +327,8 @@ public final class ComposeFile {
             service.mounts.forEach(mount ->
                     mount.secret().ifPresent(text -> values.add(Map.entry("secret", text))));
             for (ServiceMount mount : service.mounts) {
-                service.environment.forEach(
-                        (name, path) -> values.addAll(mount.readSettings(name, path)));
+                service.environment.forEach((name, path) ->
+                        values.addAll(mount.readSettings(name, path, service.workingDirectory)));
             }
         }
         return values;

@@ -132,7 +132,15 @@ record ServiceMount(
     }
 
     /// Reads the settings in the file that a variable of the container names, if this mount brings that file.
-    List<Map.Entry<String, String>> readSettings(String variable, String path) {
+    ///
+    /// @param workingDirectory against which a relative path is resolved; empty if only the image knows it
+    List<Map.Entry<String, String>> readSettings(
+            String variable, String value, String workingDirectory) {
+        String path =
+                value.startsWith("/")
+                        ? value
+                        : workingDirectory.replaceFirst("/*$", "/")
+                                + value.replaceFirst("^\\./", "");
         return source != null && (path + "/").startsWith(target.replaceFirst("/*$", "/"))
                 ? SecretFiles.read(
                         variable,

@@ -57,7 +57,7 @@ public record Progress(
     }
 
     public void write(Path results) {
-        RecordedSecrets.addQuoted(results, this);
+        RecordedSecrets.storeQuotedSecrets(results, this);
         StoredJson.write(file(results, night.night()), this);
     }
 

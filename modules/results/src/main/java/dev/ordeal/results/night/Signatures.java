@@ -64,7 +64,7 @@ public record Signatures(String night, List<Sightings> all, List<Seen> latest) {
     }
 
     public void write(Path results) {
-        RecordedSecrets.addQuoted(results, this);
+        RecordedSecrets.storeQuotedSecrets(results, this);
         StoredJson.write(file(results), this);
         try {
             // A signature may quote a crash message, and the results directory may be open to

@@ -23,7 +23,7 @@ public record MaskedPlace(String before, String after) {
     private static final int CONTEXT = 12;
 
     /// Three stars. A longer row is a program's own decoration.
-    private static final Pattern MASK =
+    static final Pattern MASK =
             Pattern.compile("(?<!\\*)" + Pattern.quote(Secrets.MASK) + "(?!\\*)");
 
     /// Finds the places in the stored report of a run, or else in its JUnit XML. Empty if it has neither in a readable form.
@@ -34,10 +34,17 @@ public record MaskedPlace(String before, String after) {
             } catch (IOException
                     | UncheckedIOException
                     | IllegalArgumentException missingOrDamaged) {
-                // The other file may be whole.
+                // Try the next file.
             }
         }
         return Optional.empty();
+    }
+
+    /// Adds to [Secrets#KNOWN] the values that these unmasked texts have where the stored page of a run has a mask.
+    public static void registerValuesIn(List<String> texts, RunDirectory run) {
+        for (MaskedPlace place : readFrom(run).orElse(Set.of())) {
+            texts.forEach(text -> place.findValuesIn(text).forEach(Secrets.KNOWN::add));
+        }
     }
 
     /// Finds the places in a page.
@@ -64,14 +71,15 @@ public record MaskedPlace(String before, String after) {
         }
     }
 
-    /// Whether a page has the text before this place.
+    /// Whether a page has this place, masked or not. The text that precedes the mask identifies it.
     public boolean occursIn(String markup) {
         List<String> texts = new ArrayList<>();
         MaskedFiles.forEachText(markup, texts::add);
         return texts.stream().anyMatch(text -> text.contains(before));
     }
 
-    /// Finds what an unmasked text has at this place. A place with little text before it would match by chance, and finds nothing.
+    /// Recovers the masked values from an unmasked text: what stands there between [#before] and [#after]. Returns none if `before` is
+    /// so short that it would match by chance.
     public List<String> findValuesIn(String text) {
         if (before.strip().length() < CONTEXT / 3) {
             return List.of();

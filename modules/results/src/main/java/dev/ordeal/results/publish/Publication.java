@@ -102,9 +102,15 @@ public record Publication(Path results) {
 
     private void registerRecordedSecrets() throws IOException {
         RecordedSecrets.registerThoseOfResults(results);
+        UnlistedFailures failures = new UnlistedFailures(results);
         for (Path folder : expand("runs/*")) {
             if (isReadableFolder(folder)) {
-                RecordedSecrets.registerThoseOfRun(new RunDirectory(folder));
+                RunDirectory run = new RunDirectory(folder);
+                RecordedSecrets.registerThoseOfRun(run);
+                // `runs.jsonl` may have such a message unmasked, if it could not be refreshed.
+                UnlistedFailures.readMessage(run)
+                        .filter(message -> failures.findMasked(message).isEmpty())
+                        .ifPresent(Secrets.KNOWN::add);
             }
         }
     }

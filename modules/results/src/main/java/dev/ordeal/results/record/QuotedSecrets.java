@@ -30,7 +30,8 @@ public record QuotedSecrets(
 
     /// The files that reports quote. The data of a node is not among them.
     private static final Pattern QUOTED_FILE =
-            Pattern.compile("(?!secrets\\.jsonl?$).*\\.(log|jsonl?|txt|out|err)(\\.\\d+)?");
+            Pattern.compile(
+                    "(?!secret(s|-settings)\\.jsonl?$).*\\.(log|jsonl?|txt|out|err)(\\.\\d+)?");
 
     /// As deep as `nodes/n1/node.log`.
     private static final int DEPTH = 3;
@@ -71,12 +72,12 @@ public record QuotedSecrets(
         read(run)
                 .ifPresent(list -> {
                     list.names.forEach(name -> Secrets.KNOWN.declare(name, true));
-                    list.values.forEach(Secrets.KNOWN::addQuoted);
+                    list.values.forEach(Secrets.KNOWN::addFromStoredList);
                 });
     }
 
-    /// Notes in a new record which variables have secrets, in case the run is killed.
-    public static void begin(RunDirectory run, List<String> secretVariables) {
+    /// Writes a list without values into a new record, in case the run is killed. It only names the variables that have secrets.
+    public static void writeProvisional(RunDirectory run, List<String> secretVariables) {
         if (!secretVariables.isEmpty()) {
             new QuotedSecrets(List.of(), Secrets.KNOWN.listDeclaredNames(), secretVariables)
                     .write(run);
@@ -86,12 +87,18 @@ public record QuotedSecrets(
     /// Adds to the list of a run the known secrets that its files quote.
     public static void complete(RunDirectory run) {
         register(run);
+        RecordedSecrets.register(run.nodes());
         Set<String> values = new TreeSet<>(read(run).map(QuotedSecrets::values).orElse(List.of()));
         if (!Secrets.KNOWN.isEmpty()) {
             values.addAll(findInRecord(run));
         }
         new QuotedSecrets(List.copyOf(values), Secrets.KNOWN.listDeclaredNames(), List.of())
                 .write(run);
+        try {
+            Files.deleteIfExists(run.nodes().resolve(RecordedSecrets.SETTINGS_FILE));
+        } catch (IOException e) {
+            throw RunDirectory.unwritable(run.path(), e);
+        }
     }
 
     private static Set<String> findInRecord(RunDirectory run) {

@@ -23,6 +23,9 @@ import java.util.zip.CRC32;
 public record RecordDigests(String ended, Map<String, Digest> files) {
     public static final String COMPLETE = "complete";
 
+    /// The beginning of the description of a failure.
+    public static final String FAILED = "failed: ";
+
     private static final String FILE = "record.json";
 
     private static final int BLOCKS = 256;
@@ -131,7 +134,7 @@ public record RecordDigests(String ended, Map<String, Digest> files) {
     }
 
     public static void failed(RunDirectory directory, String why) {
-        write(directory, new RecordDigests("failed: " + why, Map.of()));
+        write(directory, new RecordDigests(FAILED + why, Map.of()));
     }
 
     private static void write(RunDirectory directory, RecordDigests digests) {

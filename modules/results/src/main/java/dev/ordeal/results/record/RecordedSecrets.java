@@ -30,7 +30,10 @@ import java.util.stream.Stream;
 /// A results directory has a list of the same form in `secrets/`, with the secrets that its plans, journals and nights quote.
 public final class RecordedSecrets {
     private static final String FILE = "secrets.jsonl";
-    private static final String OF_RESULTS = "secrets";
+    private static final String RESULTS_FOLDER = "secrets";
+
+    /// The list of the secrets with which the nodes were started. It exists until the run has its [QuotedSecrets].
+    static final String SETTINGS_FILE = "secret-settings.jsonl";
 
     /// The paths in a results directory that may quote the secrets of its list.
     private static final Pattern STORED_DATA =
@@ -58,17 +61,29 @@ public final class RecordedSecrets {
     /// @param onSecret gets each new secret first
     public static SecretSink createSink(
             Path nodes, Map<String, Boolean> declared, Consumer<String> onSecret) {
-        Secrets ofRun = new Secrets(MAX_PER_RUN, onSecret.andThen(secret -> append(nodes, secret)));
-        declared.forEach(ofRun::declare);
-        return ofRun;
+        return createList(nodes.resolve(FILE), declared, onSecret);
     }
 
-    private static void append(Path nodes, String secret) {
-        Path file = nodes.resolve(FILE);
+    /// Returns a sink like [#createSink] that also takes [the settings of the nodes][SecretSink#forSettings].
+    public static SecretSink createSinkWithSettings(
+            Path nodes, Map<String, Boolean> declared, Consumer<String> onSecret) {
+        return new RunSink(
+                createSink(nodes, declared, onSecret),
+                createList(nodes.resolve(SETTINGS_FILE), declared, onSecret));
+    }
+
+    private static Secrets createList(
+            Path file, Map<String, Boolean> declared, Consumer<String> onSecret) {
+        Secrets list = new Secrets(MAX_PER_RUN, onSecret.andThen(secret -> append(file, secret)));
+        declared.forEach(list::declare);
+        return list;
+    }
+
+    private static void append(Path file, String secret) {
         // An interrupt would close the channel, and a client that is being closed has one.
         boolean wasInterrupted = Thread.interrupted();
         try {
-            Files.createDirectories(nodes);
+            Files.createDirectories(file.resolveSibling(""));
             Files.write(file, (TextNode.valueOf(secret) + "\n").getBytes(UTF_8), CREATE, APPEND);
         } catch (IOException e) {
             throw new RecordException(
@@ -85,14 +100,17 @@ public final class RecordedSecrets {
         if (secrets.isEmpty()) {
             return;
         }
-        Path folder = results.resolve(OF_RESULTS);
-        Set<String> listed = new HashSet<>(read(folder));
+        Path folder = results.resolve(RESULTS_FOLDER);
+        Set<String> listed = new HashSet<>(read(folder.resolve(FILE)));
         PrivateFolders.createIn(results, folder);
-        secrets.stream().filter(listed::add).forEach(secret -> append(folder, secret));
+        secrets.stream()
+                .filter(listed::add)
+                .forEach(secret -> append(folder.resolve(FILE), secret));
     }
 
-    /// Lists the secrets in data that is about to be stored in a results directory, because the command may be killed at any moment.
-    public static void addQuoted(Path results, Object data) {
+    /// Adds the secrets that some data quotes to the list of a results directory. Call it before the data is stored there, because the
+    /// command may be killed at any moment.
+    public static void storeQuotedSecrets(Path results, Object data) {
         if (!Secrets.KNOWN.isEmpty()) {
             addToResults(
                     results, Secrets.KNOWN.findIn(StoredJson.JSON.valueToTree(data).toString()));
@@ -109,10 +127,10 @@ public final class RecordedSecrets {
     ///
     /// @throws RecordException if the list cannot be read
     public static void registerThoseOfResults(Path results) {
-        Path folder = results.resolve(OF_RESULTS);
+        Path folder = results.resolve(RESULTS_FOLDER);
         // A user's project may have a `plans` too, and a `secrets` that is a file.
         if (Files.isDirectory(folder)) {
-            read(folder).forEach(Secrets.KNOWN::addQuoted);
+            read(folder.resolve(FILE)).forEach(Secrets.KNOWN::addFromStoredList);
         }
     }
 
@@ -130,7 +148,8 @@ public final class RecordedSecrets {
     /// @param nodes the directory of the run's nodes
     /// @throws RecordException if the list cannot be read, because reports would then show its secrets
     public static void register(Path nodes) {
-        read(nodes).forEach(Secrets.KNOWN::add);
+        read(nodes.resolve(FILE)).forEach(Secrets.KNOWN::add);
+        read(nodes.resolve(SETTINGS_FILE)).forEach(Secrets.KNOWN::add);
     }
 
     /// Adds the secrets of a try that leaves no record. They may still be in the log lines that its search quotes.
@@ -140,8 +159,7 @@ public final class RecordedSecrets {
         }
     }
 
-    private static List<String> read(Path folder) {
-        Path file = folder.resolve(FILE);
+    private static List<String> read(Path file) {
         try {
             List<String> lines =
                     new String(Files.readAllBytes(file), UTF_8).replace("\0", "").lines().toList();

@@ -310,8 +310,9 @@ public final class Secrets implements SecretSink {
         return found;
     }
 
-    /// Adds a secret that [#findIn] has returned in another process, which may have known from its name that it is one.
-    synchronized void addQuoted(String value) {
+    /// Adds a secret that another process has listed. It is masked everywhere even if it looks ordinary, because that process may have
+    /// known from its name that it is a secret.
+    synchronized void addFromStoredList(String value) {
         add(value);
         if (value.length() >= MIN_DISTINCTIVE) {
             maskEverywhere(value);

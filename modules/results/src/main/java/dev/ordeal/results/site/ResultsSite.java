@@ -10,6 +10,7 @@ import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.page.Breadcrumbs;
 import dev.ordeal.results.page.RawFiles;
+import dev.ordeal.results.publish.UnlistedFailures;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RecordedSecrets;
@@ -99,7 +100,7 @@ public record ResultsSite(Path results) {
                 boolean isCurrent =
                         changed.isEmpty()
                                 && runs.stream()
-                                        .filter(Run::isUnfinished)
+                                        .filter(Run::needsReading)
                                         .allMatch(run -> run.equals(known.get(run.name())))
                                 && Arrays.equals(
                                         Channels.newInputStream(file).readAllBytes(),
@@ -188,13 +189,16 @@ public record ResultsSite(Path results) {
     private List<Run> runs(Map<String, Run> known, Set<String> changed) throws IOException {
         Map<String, Run> deleted = new HashMap<>(known);
         List<Run> runs = new ArrayList<>();
+        UnlistedFailures failures = new UnlistedFailures(results);
         for (String name : names()) {
             Run run = deleted.remove(name);
-            if (run != null && !run.isUnfinished() && !changed.contains(name)) {
+            if (run != null && !run.needsReading() && !changed.contains(name)) {
                 runs.add(run);
             } else if (directory(name).isRun()) {
                 RawFiles.mark(directory(name).nodes());
-                runs.add(new Run(name, RunSummary.read(directory(name))));
+                runs.add(new Run(name, RunSummary.read(directory(name), failures)));
+            } else if (run != null && run.summary().verdict().equals(RunSummary.FAILED)) {
+                runs.add(run); // A published copy has no record to read.
             }
         }
         new IndexPage(results).unlinkFromSearches(deleted.values());

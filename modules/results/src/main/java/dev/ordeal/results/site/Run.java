@@ -18,6 +18,11 @@ public record Run(String name, RunSummary summary) {
         return "runs/" + name + "/report.html";
     }
 
+    /// Whether its line in `runs.jsonl` may be out of date: it may have ended since, or the line may lack the masks of its failure.
+    boolean needsReading() {
+        return isUnfinished() || summary.verdict().equals(RunSummary.FAILED);
+    }
+
     /// Whether the summary may still change by itself.
     boolean isUnfinished() {
         return summary.verdict().equals(RunSummary.UNFINISHED);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checker.io.SecretFiles;
+import dev.ordeal.checker.io.SecretSink;
 import dev.ordeal.results.publish.Publication;
 import dev.ordeal.results.site.ResultsSite;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +43,23 @@ final class QuotedSecretsTest {
 
         assertThat(QuotedSecrets.read(run).orElseThrow().values())
                 .containsExactly("Hé5\"Mn3Bv7kJ", "Lg4Tr8Wq1zXc", "q7Zx");
+    }
+
+    @Test
+    void theSettingsOfNodesStayOnlyIfTheRecordQuotesThem() throws IOException {
+        RunDirectory run = createRun();
+        SecretSink settings =
+                RecordedSecrets.createSinkWithSettings(run.nodes(), Map.of(), _ -> {})
+                        .forSettings()
+                        .orElseThrow();
+        settings.addVariable("LOG_TOKEN", "Se4Tt8In1gQz");
+        settings.addVariable("UNUSED_TOKEN", "Un5Qu2Ot7eDx");
+        Files.writeString(run.history(), "refused Se4Tt8In1gQz\n");
+
+        QuotedSecrets.complete(run);
+
+        assertThat(QuotedSecrets.read(run).orElseThrow().values()).containsExactly("Se4Tt8In1gQz");
+        assertThat(run.nodes()).isEmptyDirectory();
     }
 
     @Test

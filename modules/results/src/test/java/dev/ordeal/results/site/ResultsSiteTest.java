@@ -3,8 +3,10 @@ package dev.ordeal.results.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.record.Folders;
+import dev.ordeal.results.record.QuotedSecrets;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.results.report.files.RunSummary;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,6 +22,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ResultsSiteTest {
     @TempDir Path results;
@@ -107,11 +111,42 @@ final class ResultsSiteTest {
         Files.delete(run.summary());
         assertThat(update().getFirst().summary().verdict()).isEqualTo(RunSummary.UNFINISHED);
         RecordDigests.failed(run, "no node started");
+        QuotedSecrets.complete(run);
         assertThat(update().getFirst().summary())
                 .returns(RunSummary.FAILED, RunSummary::verdict)
                 .returns("failed: no node started", RunSummary::sentence);
         Files.writeString(run.summary(), summary);
         assertThat(update(name(run)).getFirst().summary().figures()).isNotNull();
+    }
+
+    /// Release 0.7.0 masked such a message only in the index.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    Fa1Lx7Qw3zKp | failed: refused *** at the vault | failed: refused *** at the vault
+                    Fa2Mx8Rw4zLq | failed: refused ***…             | failed: refused ***…
+                    Fa3Nx9Sw5zMr | failed: another run              | the run failed: its record.json has the reason, which may quote a secret
+                    """)
+    void theFailureOfARunWithoutAListStaysMasked(String secret, String indexed, String shown)
+            throws IOException {
+        RunDirectory run = SampleRuns.write(results, 1);
+        String message = "refused " + secret + " at the vault";
+        Run unmasked = new Run(name(run), RunSummary.read(run).failed("failed: " + message));
+        Files.delete(run.summary());
+        RecordDigests.failed(run, message);
+        Files.writeString(
+                results.resolve("runs.jsonl"), StoredJson.JSON.writeValueAsString(unmasked));
+        Files.writeString(
+                results.resolve("index.html"),
+                "<!doctype html>\n<!-- Ordeal: all runs --><script type=\"application/json\" id=\"data\">[\"%s\"]</script>"
+                        .formatted(indexed));
+
+        assertThat(update().getFirst().summary().sentence()).isEqualTo(shown);
+        assertThat(update(name(run)).getFirst().summary().sentence()).isEqualTo(shown);
+        assertThat(results.resolve("index.html")).content().doesNotContain(secret);
+        assertThat(results.resolve("runs.jsonl")).content().doesNotContain(secret);
     }
 
     @Test

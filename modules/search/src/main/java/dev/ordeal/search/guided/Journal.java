@@ -266,7 +266,7 @@ public final class Journal implements AutoCloseable {
     void append(Entry line) {
         ObjectNode json = JSON.<ObjectNode>valueToTree(line).put(VERSION_FIELD, VERSION);
         RecordedSecrets.findResultsOf(file())
-                .ifPresent(results -> RecordedSecrets.addQuoted(results, json));
+                .ifPresent(results -> RecordedSecrets.storeQuotedSecrets(results, json));
         try {
             Files.writeString(
                     file(), JSON.writeValueAsString(json) + "\n", StandardOpenOption.APPEND);

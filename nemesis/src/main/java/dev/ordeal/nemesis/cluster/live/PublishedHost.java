@@ -59,6 +59,9 @@ public abstract class PublishedHost<T> implements NodeHost {
 
     private final Map<NodeId, List<Launch.Companion>> companions = new ConcurrentHashMap<>();
 
+    /// The launches whose secrets have been reported.
+    private final Set<Launch> launched = ConcurrentHashMap.newKeySet();
+
     private final Map<NodeId, Function<Placement, Launch>> overrides = new ConcurrentHashMap<>();
 
     private final ClientNetwork clientNetwork;
@@ -150,6 +153,11 @@ public abstract class PublishedHost<T> implements NodeHost {
     protected final Launch launch(NodeId node) {
         Placement inside = inside(node);
         Launch written = overrides.getOrDefault(node, spec.systemOf(node)::launch).apply(inside);
+        if (launched.add(written)) {
+            spec.secrets()
+                    .forSettings()
+                    .ifPresent(sink -> LaunchSecrets.report(written, inside, sink));
+        }
         Launch launch = Assertions.asking(adapt(node, written), inside);
         writeFiles(node, launch);
         companions.put(node, launch.companions());

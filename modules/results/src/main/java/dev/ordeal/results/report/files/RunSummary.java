@@ -17,6 +17,8 @@ import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.checker.reach.TestedMistake;
 import dev.ordeal.checker.sufficiency.FaultCounts;
+import dev.ordeal.results.publish.MaskedPlace;
+import dev.ordeal.results.publish.UnlistedFailures;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.QuotedSecrets;
 import dev.ordeal.results.record.RecordDigests;
@@ -32,11 +34,11 @@ import dev.ordeal.results.report.timeline.Timeline;
 import dev.ordeal.results.report.words.Descriptions;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
@@ -78,6 +80,9 @@ public record RunSummary(
 
     /// The run still goes on, or was killed.
     public static final String UNFINISHED = "unfinished";
+
+    private static final String HIDDEN_FAILURE =
+            "the run failed: its record.json has the reason, which may quote a secret";
 
     private static final int MAX_SENTENCE = 240;
 
@@ -198,14 +203,19 @@ public record RunSummary(
     /// Reads `summary.json`. If there is none, as for a failed run, the other files give a summary without
     /// figures.
     public static RunSummary read(RunDirectory directory) {
+        return read(directory, UnlistedFailures.around(directory));
+    }
+
+    /// Reads the summary of one of many runs, which share `failures`.
+    public static RunSummary read(RunDirectory directory, UnlistedFailures failures) {
         try {
             return StoredJson.JSON.readValue(directory.summary().toFile(), RunSummary.class);
         } catch (IOException missingOrDamaged) {
-            return withoutFigures(directory);
+            return withoutFigures(directory, failures);
         }
     }
 
-    private static RunSummary withoutFigures(RunDirectory directory) {
+    private static RunSummary withoutFigures(RunDirectory directory, UnlistedFailures failures) {
         RunFacts facts;
         try {
             facts = directory.facts();
@@ -230,7 +240,12 @@ public record RunSummary(
         try {
             QuotedSecrets.register(directory);
             if (Files.exists(directory.verdict())) {
-                return judged(facts, directory.verdict());
+                return judged(facts, directory);
+            }
+            Optional<String> unlisted = UnlistedFailures.readMessage(directory);
+            if (unlisted.isPresent()) {
+                return without(
+                        facts, FAILED, failures.findMasked(unlisted.get()).orElse(HIDDEN_FAILURE));
             }
             String ended = RecordDigests.read(directory).map(RecordDigests::ended).orElse("");
             return ended.isEmpty()
@@ -243,8 +258,11 @@ public record RunSummary(
         }
     }
 
-    private static RunSummary judged(RunFacts facts, Path file) throws IOException {
-        JsonNode json = StoredJson.JSON.readTree(file.toFile());
+    private static RunSummary judged(RunFacts facts, RunDirectory directory) throws IOException {
+        JsonNode json = StoredJson.JSON.readTree(directory.verdict().toFile());
+        if (!QuotedSecrets.isComplete(directory)) {
+            MaskedPlace.registerValuesIn(List.of(json.path("sentence").asText()), directory);
+        }
         return json.has("verdict") && json.has("sentence")
                 ? without(facts, json.path("verdict").asText(), json.path("sentence").asText())
                 : without(facts, FAILED, "verdict.json is damaged");
