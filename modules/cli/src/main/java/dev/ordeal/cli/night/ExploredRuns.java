@@ -8,6 +8,7 @@ import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.PrivateFolders;
+import dev.ordeal.results.report.NextStep;
 import dev.ordeal.search.guided.Exploration;
 import dev.ordeal.search.guided.Journal;
 import dev.ordeal.search.guided.SearchShard;
@@ -25,6 +26,7 @@ import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.NextSteps;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -176,7 +178,7 @@ record ExploredRuns(
         try (Journal journal = Journal.begin(directory, space.base(), shard, corpus)) {
             Exploration exploration =
                     new Exploration(space, journal, results, violations.known(), listener);
-            exploration.offer(List.of(NextSteps.repeatSearchWith(typed)));
+            exploration.offer(List.of(describeCommand(typed, corpus)));
             Cancellation.Registration interrupt =
                     turn.triageDeadline().onCancel(exploration::interrupt);
             try (interrupt) {
@@ -205,5 +207,19 @@ record ExploredRuns(
                         ? summary.whyIncomplete().or(summary::whyUnaccounted)
                         : summary.whyUndecided())
                 .ifPresent(why -> turn.doubt(typed + ": " + why));
+    }
+
+    /// Says what the command of a search does. Outside a night, it has neither the corpus nor the experiments of one shard.
+    private NextStep describeCommand(String command, Path corpus) {
+        if (Files.exists(corpus)) {
+            return new NextStep(
+                    "to search with the same options, but other tries, because this search began with the corpus of earlier nights",
+                    command);
+        }
+        return shard.equals(Shard.WHOLE)
+                ? NextSteps.repeatSearchWith(command)
+                : new NextStep(
+                        "to search with the same options, but other tries, because this search was one shard of a night",
+                        command);
     }
 }

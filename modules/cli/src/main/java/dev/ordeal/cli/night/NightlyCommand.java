@@ -244,10 +244,11 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
         LocalDate day = date == null ? LocalDate.now(ZoneId.systemDefault()) : date;
         String tested = revision == null ? commit() : revision;
         String input = text + suite.budget() + shard.of("", (none, part) -> " " + part);
-        Progress begun =
+        Progress stored =
                 writes.addIncidentsTo(
                         writes.repeatUntilDone(
                                 () -> nights.begin(suite.name(), input, tested, day)));
+        Progress begun = new StoredCommands(suite.campaigns(), results.folder()).relocate(stored);
         String name = begun.night().night();
         long done = begun.done().values().stream().mapToLong(Long::longValue).sum();
         String goesOn = " was interrupted, and resumes after " + Plural.of(done, "run");

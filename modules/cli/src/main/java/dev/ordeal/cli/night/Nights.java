@@ -57,7 +57,7 @@ record Nights(Path results) {
             if (interrupted.isPresent()
                     && Night.read(results, last).filter(Night::hasEnded).isEmpty()) {
                 PrivateFolders.createIn(results, Night.folder(results, last));
-                return BugPlans.relocateCommands(interrupted.get(), results);
+                return interrupted.get();
             }
         }
         String name = name(date, count(date) + 1);
@@ -74,7 +74,7 @@ record Nights(Path results) {
                         input, memory, night, Map.of(), List.of(), List.of(), Map.of(), List.of());
         PrivateFolders.createIn(results, Night.folder(results, name));
         begun.write(results);
-        return BugPlans.relocateCommands(begun, results);
+        return begun;
     }
 
     private int count(LocalDate date) {

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -76,22 +77,8 @@ public final class PluginsOption {
     /// the arguments have them. A command that names a recorded run needs neither, since the record has them.
     public static String formatCommand(List<String> arguments) {
         List<String> words = new ArrayList<>(arguments);
-        List<Path> plugins = new ArrayList<>(RunOrigin.loadedPlugins());
-        plugins.removeAll(ProjectTests.loadedClassPath());
-        if (!plugins.isEmpty() && !arguments.contains("--plugins")) {
-            Path here = Path.of("").toAbsolutePath();
-            words.add("--plugins");
-            words.add(
-                    plugins.stream()
-                            // A directory stands for its jars.
-                            .filter(path ->
-                                    Files.isDirectory(path) || !plugins.contains(path.getParent()))
-                            .map(path ->
-                                    path.startsWith(here) && !path.equals(here)
-                                            ? here.relativize(path)
-                                            : path)
-                            .map(Path::toString)
-                            .collect(Collectors.joining(File.pathSeparator)));
+        if (!arguments.contains("--plugins")) {
+            formatPlugins().ifPresent(paths -> words.addAll(List.of("--plugins", paths)));
         }
         if (!arguments.contains("-D")) {
             ProjectTests.listAddedProperties()
@@ -102,6 +89,27 @@ public final class PluginsOption {
 
     public static String formatCommand(String command, Path file) {
         return formatCommand(List.of(command, file.toString()));
+    }
+
+    /// Formats the value of `--plugins` that loads the plugins of this process; empty if it has none.
+    public static Optional<String> formatPlugins() {
+        List<Path> plugins = new ArrayList<>(RunOrigin.loadedPlugins());
+        plugins.removeAll(ProjectTests.loadedClassPath());
+        if (plugins.isEmpty()) {
+            return Optional.empty();
+        }
+        Path here = Path.of("").toAbsolutePath();
+        return Optional.of(
+                plugins.stream()
+                        // A directory stands for its jars.
+                        .filter(path ->
+                                Files.isDirectory(path) || !plugins.contains(path.getParent()))
+                        .map(path ->
+                                path.startsWith(here) && !path.equals(here)
+                                        ? here.relativize(path)
+                                        : path)
+                        .map(Path::toString)
+                        .collect(Collectors.joining(File.pathSeparator)));
     }
 
     /// Loads the plugins that a run had, unless the user has named some. If they are gone, or somebody else's, a Java test comes from
