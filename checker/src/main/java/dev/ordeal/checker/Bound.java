@@ -25,6 +25,9 @@ public record Bound(Kind kind, String sentence) implements Serializable {
         /// The system may lose commits, or no final read can show that it has.
         UNCHECKED_DURABILITY,
 
+        /// Followers refused the final reads, so only the data of the other nodes was read back.
+        UNREAD_NODES,
+
         /// The keys of the run never retired, which hides some losses.
         FIXED_KEYS,
 

@@ -11,6 +11,7 @@ import dev.ordeal.checker.elements.DeclarationRules;
 import dev.ordeal.checker.elements.ElementRules;
 import dev.ordeal.checker.elements.ListRules;
 import dev.ordeal.checker.elements.SetRules;
+import dev.ordeal.checker.events.RefusedFinalReads;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
@@ -101,17 +102,18 @@ public record ReadBack(String name, Model<?> model, String adds, String reads) {
         }
         long seen = keys.values().stream().filter(key -> key.seen).count();
         long unread = keys.values().stream().filter(key -> key.read < key.added).count();
+        Set<String> refusing = RefusedFinalReads.in(history).keySet();
         List<String> open = new ArrayList<>();
         if (acknowledged == 0) {
             open.add("no %s was acknowledged, so there is nothing to lose".formatted(adds));
         } else if (seen == 0) {
             open.add("no read saw an element, so it is unknown whether they are still there");
-        } else if (unread > 0 && model instanceof AppendList) {
+        } else if (unread > 0 && (model instanceof AppendList || !refusing.isEmpty())) {
             open.add(
                     "%s of %s keys were not read after their last %s, so it is unknown whether that element is still there"
                             .formatted(unread, keys.size(), adds));
         }
-        Set<String> silent = model instanceof ValueSet ? silentNodes(history) : Set.of();
+        Set<String> silent = model instanceof ValueSet ? silentNodes(history, refusing) : Set.of();
         if (!silent.isEmpty()) {
             open.add(
                     "%s answered no read at the end, so it is unknown whether elements are missing there"
@@ -147,8 +149,8 @@ public record ReadBack(String name, Model<?> model, String adds, String reads) {
         return verdict instanceof Verdict.Valid ? finding : finding.with(verdict);
     }
 
-    /// The nodes that answered no read at the end of a run, because an element may be missing on one node only.
-    private Set<String> silentNodes(History history) {
+    /// Returns the nodes that neither answered nor refused a read at the end of a run. An element may be missing on one node only.
+    private Set<String> silentNodes(History history, Set<String> refusing) {
         Set<String> silent = new TreeSet<>();
         for (NemesisEvent event : history.nemesis()) {
             if (event instanceof NemesisEvent.PhaseEntered(long began, RunPhase phase)
@@ -161,6 +163,7 @@ public record ReadBack(String name, Model<?> model, String adds, String reads) {
                         .forEach(it -> silent.remove(it.node()));
             }
         }
+        silent.removeAll(refusing);
         return silent;
     }
 }

@@ -87,14 +87,17 @@ record Call(
     /// Whether an operation ended with an error that came from its node.
     static boolean isDeclined(Operation operation, ErrorKind errorKind) {
         String error = Objects.requireNonNullElse(operation.error(), "");
+        return isDeclined(operation.f(), operation.outcome(), error, errorKind);
+    }
+
+    static boolean isDeclined(String f, Outcome outcome, String error, ErrorKind errorKind) {
         return !UNREACHED.matcher(error).find()
-                && switch (operation.outcome()) {
+                && switch (outcome) {
                     case OK -> false;
                     case FAILED -> true;
                     case UNKNOWN ->
                             REDIRECTED.matcher(error).find()
-                                    || (errorKind != ErrorKind.OTHER
-                                            && !isServerError(operation.f(), error));
+                                    || (errorKind != ErrorKind.OTHER && !isServerError(f, error));
                 };
     }
 

@@ -7,6 +7,7 @@ import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.events.Interruption;
 import dev.ordeal.checker.events.Overload;
+import dev.ordeal.checker.events.RefusedFinalReads;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
 import dev.ordeal.checker.history.RunPhase;
@@ -21,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.stream.Stream;
 
 /// Makes the finding about the run itself: whether it has [tested enough][Sufficiency], with its figures, doubts and bounds.
@@ -107,7 +109,19 @@ public final class Assumptions {
         if (!run.expectations().faults().isEmpty()) {
             rule.reach().flatMap(LoadBounds::findUnobservedStrikes).ifPresent(bounds::add);
         }
+        findUnreadNodes().ifPresent(bounds::add);
         return bounds;
+    }
+
+    private Optional<Bound> findUnreadNodes() {
+        SortedMap<String, String> errors = RefusedFinalReads.in(history);
+        return Optional.ofNullable(errors.firstEntry())
+                .map(first ->
+                        Bound.Kind.UNREAD_NODES.saying(
+                                "%s refused the final reads (%.100s), so data that is missing only there went unnoticed"
+                                        .formatted(
+                                                String.join(", ", errors.keySet()),
+                                                first.getValue())));
     }
 
     /// The runner records the goal when the load begins, so a run that never reached its load has none, and only lacks operations

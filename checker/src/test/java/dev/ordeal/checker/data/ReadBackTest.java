@@ -9,6 +9,7 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.events.RefusedFinalReads;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.NemesisEvent;
@@ -17,6 +18,7 @@ import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.judge.Verification;
 import dev.ordeal.checker.linear.Script;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,8 +94,35 @@ final class ReadBackTest {
                                         .startsWith("n2 answered no read at the end"));
     }
 
-    private static History readAtTheEndBy(String... nodes) {
+    @Test
+    void aNodeThatRefusedNeedNotHaveReadASet() {
+        assertThat(verdict("set", readAtTheEndBy(refusedBy("n2"), "n1")))
+                .isInstanceOf(Verdict.Valid.class);
+        assertThat(verdict("set", readAtTheEndBy(refusedBy("n3"), "n1")).sentence())
+                .startsWith("n2 answered no read at the end");
+    }
+
+    @Test
+    void whereNodesRefuseSomeNodeMustHaveReadEachSetAfterItsLastAdd() {
+        HistoryInMemory log = refusedBy("n2");
+        log.invoke(0, 9, "add", "unread", new Result.Value(2L), "n1", null, 0);
+        log.ok(0, 9, "add", "unread", new Result.Unknown(), History.NO_VERSION);
+
+        assertThat(verdict("set", readAtTheEndBy(log, "n1")).sentence())
+                .startsWith("1 of 2 keys were not read after their last add");
+    }
+
+    private static HistoryInMemory refusedBy(String node) {
         HistoryInMemory log = new HistoryInMemory();
+        log.nemesis(RefusedFinalReads.event(0, Map.of(node, "not the leader")));
+        return log;
+    }
+
+    private static History readAtTheEndBy(String... nodes) {
+        return readAtTheEndBy(new HistoryInMemory(), nodes);
+    }
+
+    private static History readAtTheEndBy(HistoryInMemory log, String... nodes) {
         log.invoke(1, 1, "add", "x", new Result.Value(1L), "n2", null, 0);
         log.ok(2, 1, "add", "x", new Result.Unknown(), History.NO_VERSION);
         log.nemesis(new NemesisEvent.PhaseEntered(3, RunPhase.FINAL));

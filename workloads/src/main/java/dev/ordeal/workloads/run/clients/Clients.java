@@ -70,6 +70,9 @@ public final class Clients implements AutoCloseable {
     /// Only of described operations and test commands.
     public final AnswerLog answers;
 
+    /// It learns of results only if the workload reads every node at the end.
+    public final RefusingNodes refusingNodes = new RefusingNodes();
+
     /// The last failure of each node, for a message about a cluster that never worked.
     private final Map<NodeId, String> failures = new TreeMap<>();
 
@@ -398,6 +401,14 @@ public final class Clients implements AutoCloseable {
         CallResult result = new CallResult(completion, call.slot.responses(completion));
         if (spec.workload().own().isPresent()) {
             answers.add(call.operation, call.beganNanos, scheduler.nanos(), result);
+        }
+        if (spec.workload().readsEveryNode()) {
+            refusingNodes.noteResult(
+                    call.slot.node(),
+                    call.operation.f(),
+                    result,
+                    scheduler.nanos(),
+                    recorder.wasDisturbed());
         }
         if (completion instanceof Completion.Ok) {
             recorder.roles.noteAcknowledged(call.operation.f(), call.beganNanos, scheduler.nanos());

@@ -9,15 +9,17 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Operations that must all succeed, such as the final reads of every key. It repeats a failed one as a new operation. Those of one name have succeeded
-/// before those of the next begin.
+/// before those of the next begin. A [follower that refuses][RefusingNodes] an operation is skipped once another node has answered it.
 public final class UntilAnswered {
     /// After this many failures without a success, the system is unlikely to answer any of the operations soon.
     private static final int MAX_FAILURES_IN_A_ROW = 100;
@@ -30,6 +32,7 @@ public final class UntilAnswered {
     private final SequencedMap<String, List<Next>> later = new LinkedHashMap<>();
     private final Deque<Next> due = new ArrayDeque<>();
     private final Deque<Next> failed = new ArrayDeque<>();
+    private final Set<Operation> answered = new HashSet<>();
     private boolean backsOff;
     private int failuresInARow;
     private int advances;
@@ -64,12 +67,20 @@ public final class UntilAnswered {
 
     /// Begins all operations for which a client is free. Call it repeatedly until it returns true: then all have succeeded.
     public boolean advance() {
+        due.removeIf(this::trySkip);
+        failed.removeIf(this::trySkip);
         requeueFailed();
         if (due.isEmpty() && failed.isEmpty() && clients.idle() && !later.isEmpty()) {
             due.addAll(later.pollFirstEntry().getValue());
         }
         beginWhileFree();
         return later.isEmpty() && due.isEmpty() && failed.isEmpty() && clients.idle();
+    }
+
+    private boolean trySkip(Next next) {
+        return next.node != null
+                && answered.contains(next.operation)
+                && clients.refusingNodes.trySkip(next.node, next.operation.f());
     }
 
     private void requeueFailed() {
@@ -110,6 +121,8 @@ public final class UntilAnswered {
             failed.add(new Next(next.operation, next.client + 1, next.node));
         } else if (result.completion() instanceof Completion.Ok seen && workload.readAgain(seen)) {
             due.addFirst(next);
+        } else {
+            answered.add(next.operation);
         }
         beginWhileFree();
     }

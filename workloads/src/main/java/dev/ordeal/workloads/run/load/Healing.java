@@ -3,6 +3,7 @@ package dev.ordeal.workloads.run.load;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.events.RefusedFinalReads;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
@@ -37,6 +38,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -211,6 +213,7 @@ public final class Healing {
         if (settlingReads != null) {
             return keys.readAll(readsOfKeysInUse(), settlingReads);
         }
+        clients.refusingNodes.beginFinalReads();
         long began = scheduler.nanos();
         TemplateLoad templates = readiness.templates();
         BooleanSupplier reads =
@@ -224,7 +227,15 @@ public final class Healing {
                                         began,
                                         () -> polling.until(polling.patience(attemptNanos), reads)))
                 .thenRun(clients::giveUp)
-                .thenCompose(read -> keys.readRetired(nodesToRead()));
+                .thenCompose(read -> keys.readRetired(nodesToRead()))
+                .thenRun(this::recordSkippedNodes);
+    }
+
+    private void recordSkippedNodes() {
+        Map<String, String> errors = clients.refusingNodes.skipped();
+        if (!errors.isEmpty()) {
+            recorder.add(now -> RefusedFinalReads.event(now, errors));
+        }
     }
 
     /// Gives an application time for its queued work.
