@@ -271,7 +271,17 @@ final class DockerHost extends PublishedHost<String> {
             throw new ClusterException(whyNoClocks.get());
         }
         usesFakeTime = whyNoClocks.isPresent();
-        site = new Site(docker, helper, RunNetworks.create(docker, belongings.labels()), mounts);
+        RunNetworks networks = RunNetworks.create(docker, belongings.labels());
+        if (networks.needsNameServer()) {
+            String image =
+                    ClusterException.attempt("make the helper's image", helpers::helperImage);
+            networks.startNameServer(
+                    docker,
+                    docker.createContainerCmd(image)
+                            .withName(containerName("dns"))
+                            .withLabels(belongings.labels()));
+        }
+        site = new Site(docker, helper, networks, mounts);
     }
 
     private NodeImage buildOrPull(TestedSystem version, DockerClient docker) {
@@ -572,7 +582,7 @@ final class DockerHost extends PublishedHost<String> {
         });
         return HostConfig.newHostConfig()
                 .withBinds(binds)
-                .withDns(ClosedBridge.DNS)
+                .withDns(site().networks.dns())
                 .withExtraHosts(hosts.toArray(String[]::new));
     }
 

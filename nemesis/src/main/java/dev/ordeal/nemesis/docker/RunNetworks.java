@@ -2,8 +2,10 @@ package dev.ordeal.nemesis.docker;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.github.dockerjava.api.DockerClient;
+import com.github.dockerjava.api.command.CreateContainerCmd;
 import com.github.dockerjava.api.command.CreateNetworkCmd;
 import com.github.dockerjava.api.exception.DockerException;
+import com.github.dockerjava.api.model.HostConfig;
 import com.github.dockerjava.api.model.Info;
 import com.github.dockerjava.api.model.Network.Ipam;
 import dev.ordeal.nemesis.cluster.ClusterException;
@@ -20,7 +22,8 @@ import java.util.function.Supplier;
 /// but it needs a kernel module that a rootless engine cannot load.
 ///
 /// @param subnet the beginning of each address on `peers`
-record RunNetworks(String peers, String subnet, String clients) {
+/// @param dns the address of the containers' upstream name server
+record RunNetworks(String peers, String subnet, String clients, String dns) {
     /// The networks are 198.18.x.0/24 and 198.19.x.0/24, which are reserved for benchmarks (RFC 2544).
     private static final String PEER_SUBNETS = "198.18.";
 
@@ -28,6 +31,8 @@ record RunNetworks(String peers, String subnet, String clients) {
 
     /// The end of an address that no container gets.
     private static final int UNUSED_HOST = 254;
+
+    private static final int NAME_SERVER_HOST = 253;
 
     private static final int SUBNET_ATTEMPTS = 20;
     private static final int FIRST_HOST = 11;
@@ -62,7 +67,9 @@ record RunNetworks(String peers, String subnet, String clients) {
                             PEER_SUBNETS,
                             engine.needsUnusedGateway(/* isInternal= */ true),
                             labels);
-            return new RunNetworks(peers.id, peers.subnet, clients.id);
+            String dns =
+                    engine.needsNameServer() ? peers.subnet + NAME_SERVER_HOST : ClosedBridge.DNS;
+            return new RunNetworks(peers.id, peers.subnet, clients.id, dns);
         } catch (DockerException e) {
             String reason = EngineCalls.describe(e);
             String advice =
@@ -107,6 +114,21 @@ record RunNetworks(String peers, String subnet, String clients) {
     private static String network(CreateNetworkCmd command, Map<String, String> labels) {
         command.withName("ordeal-" + UUID.randomUUID()).withDriver("bridge").withLabels(labels);
         return DockerHost.unlessClosing(command::exec).getId();
+    }
+
+    boolean needsNameServer() {
+        return !dns.equals(ClosedBridge.DNS);
+    }
+
+    /// Starts the container that answers at the address [#dns].
+    ///
+    /// @param create has the helper's image, a name and the labels of the run
+    void startNameServer(DockerClient docker, CreateContainerCmd create) {
+        create.withEntrypoint(ClosedBridge.NAME_SERVER)
+                .withHostConfig(HostConfig.newHostConfig().withNetworkMode(peers))
+                .withIpv4Address(dns);
+        String container = DockerHost.unlessClosing(create::exec).getId();
+        DockerHost.unlessClosing(docker.startContainerCmd(container)::exec);
     }
 
     /// The address on `peers` of the node with this number, counted from 0.

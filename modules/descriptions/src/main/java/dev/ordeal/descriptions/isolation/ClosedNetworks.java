@@ -3,14 +3,16 @@ package dev.ordeal.descriptions.isolation;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.descriptions.compose.Subnet;
 import dev.ordeal.nemesis.docker.ClosedBridge;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import inet.ipaddr.IPAddress;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
@@ -19,7 +21,16 @@ final class ClosedNetworks {
     /// The entry of `compose.share` that keeps them open.
     static final String SHARE = "network";
 
+    private static final String NAME_SERVER = "ordeal-dns";
+
     private final ProjectModel project;
+
+    /// The names of the networks that [#close] has closed.
+    private final Set<String> closed = new TreeSet<>();
+
+    /// The services on those networks that name no reachable name server themselves.
+    private final List<ObjectNode> withoutNameServer = new ArrayList<>();
+
     private final List<IPAddress> taken;
     private final RandomGenerator random;
 
@@ -42,7 +53,6 @@ final class ClosedNetworks {
     }
 
     void close(ClosedBridge.Engine engine) {
-        Set<String> closed = new HashSet<>();
         project.resources("networks")
                 .forEach((name, network) -> {
                     // The description has shared the others.
@@ -55,12 +65,77 @@ final class ClosedNetworks {
                         }
                     }
                 });
-        for (ObjectNode service : project.services().values()) {
-            List<String> networks = ProjectModel.keys(service.path("networks"));
-            if (!networks.isEmpty() && closed.containsAll(networks) && !service.has("dns")) {
-                service.putArray("dns").add(ClosedBridge.DNS);
+        project.services().values().stream()
+                .filter(this::isOnlyOnClosedNetworks)
+                .forEach(this::removeOutsideNameServers);
+    }
+
+    private boolean isOnlyOnClosedNetworks(ObjectNode service) {
+        List<String> networks = ProjectModel.keys(service.path("networks"));
+        return !networks.isEmpty() && closed.containsAll(networks);
+    }
+
+    /// Leaves a service only the name servers that it can reach, because a lookup would wait for any other until its timeout.
+    private void removeOutsideNameServers(ObjectNode service) {
+        List<String> reachable =
+                ProjectModel.texts(service.path("dns")).stream().filter(this::isInProject).toList();
+        ArrayNode servers = service.putArray("dns");
+        reachable.forEach(servers::add);
+        if (servers.isEmpty()) {
+            servers.add(ClosedBridge.DNS);
+            withoutNameServer.add(service);
+        }
+    }
+
+    private boolean isInProject(String text) {
+        List<IPAddress> subnets = Subnets.of(project);
+        return Subnet.read(text)
+                .filter(address ->
+                        address.isLoopback()
+                                || subnets.stream().anyMatch(subnet -> subnet.contains(address)))
+                .isPresent();
+    }
+
+    /// Adds the service that [some engines need][ClosedBridge.Engine#needsNameServer] as an upstream name server. It is on every
+    /// closed network, and starts before the services that use it. Call it after [#close].
+    ///
+    /// @param image the helper's
+    /// @param labels those of the project's containers
+    void addNameServer(String image, Map<String, String> labels) {
+        if (withoutNameServer.isEmpty()) {
+            return;
+        }
+        ObjectNode server = project.root().withObjectProperty("services").putObject(NAME_SERVER);
+        server.put("image", image).put("stop_signal", "SIGKILL");
+        ClosedBridge.NAME_SERVER.forEach(server.putArray("entrypoint")::add);
+        labels.forEach(server.putObject("labels")::put);
+        ObjectNode endpoints = server.putObject("networks");
+        for (String network : closed) {
+            endpoints
+                    .putObject(network)
+                    .put("ipv4_address", findUnusedAddress(ipv4SubnetOf(network)));
+        }
+        for (ObjectNode service : withoutNameServer) {
+            String network = ProjectModel.keys(service.path("networks")).getFirst();
+            service.putArray("dns").add(endpoints.path(network).path("ipv4_address"));
+            if (service.path("depends_on") instanceof ObjectNode conditions) {
+                conditions.putObject(NAME_SERVER).put("condition", "service_started");
+            } else {
+                service.withArrayProperty("depends_on").add(NAME_SERVER);
             }
         }
+    }
+
+    private IPAddress ipv4SubnetOf(String network) {
+        return project.root()
+                .path("networks")
+                .path(network)
+                .at("/ipam/config")
+                .valueStream()
+                .flatMap(ClosedNetworks::subnetOf)
+                .filter(IPAddress::isIPv4)
+                .findFirst()
+                .orElseThrow();
     }
 
     /// A gateway can only be chosen within a subnet that the project names.

@@ -3,10 +3,13 @@ package dev.ordeal.descriptions.isolation;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.descriptions.compose.ProjectFiles;
 import dev.ordeal.descriptions.fetch.Commands;
+import dev.ordeal.nemesis.cluster.Incidents;
 import dev.ordeal.nemesis.cluster.Watchdog;
 import dev.ordeal.nemesis.docker.ClosedBridge;
+import dev.ordeal.nemesis.docker.ContainerEngine;
 import dev.ordeal.nemesis.docker.ContainerMounts;
 import dev.ordeal.nemesis.docker.EngineAddress;
+import dev.ordeal.nemesis.docker.EngineCalls;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,6 +37,7 @@ public final class EngineProject {
 
     /// What a description says about its project.
     ///
+    /// @param clientPorts for each service that is a node, the port that clients call
     /// @param directory that of the description
     /// @param programs as for [HostPorts#isolate]
     /// @param keysWithCommands as for [UsersStack#refuseIfReachable]
@@ -41,6 +45,7 @@ public final class EngineProject {
             List<Path> files,
             List<String> without,
             List<String> share,
+            Map<String, Integer> clientPorts,
             Path directory,
             Map<String, String> programs,
             List<String> keysWithCommands) {}
@@ -128,12 +133,13 @@ public final class EngineProject {
         isolation.retagImages(DockerCommand::hasImage);
         shared.throwIfRefused();
         HostPorts.isolate(project, shared, request.programs);
+        HostPorts.publishClientPorts(project, request.clientPorts, notes);
         List<String> used = usedSubnets();
         Subnets.isolate(project, used, notes);
-        if (isClosed()) {
-            new ClosedNetworks(project, used, ThreadLocalRandom.current()).close(readEngineInfo());
-        }
         announce(project, mounts, notes);
+        if (isClosed()) {
+            closeNetworks(project, used);
+        }
 
         volumes = OwnVolumes.before(resources);
         watchdog = Watchdog.start(ProjectResources.class, resources.name());
@@ -154,6 +160,18 @@ public final class EngineProject {
                     "Compose cannot start %s: %s"
                             .formatted(request.files.getFirst(), e.lastWords()),
                     e);
+        }
+    }
+
+    private void closeNetworks(ProjectModel project, List<String> usedSubnets) throws IOException {
+        ClosedBridge.Engine engine = readEngineInfo();
+        ClosedNetworks networks =
+                new ClosedNetworks(project, usedSubnets, ThreadLocalRandom.current());
+        networks.close(engine);
+        if (engine.needsNameServer()) {
+            String image =
+                    ContainerEngine.ofCommand(new EngineCalls(new Incidents())).helperImage();
+            networks.addNameServer(image, resources.labels());
         }
     }
 

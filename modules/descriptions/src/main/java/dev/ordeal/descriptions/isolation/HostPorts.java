@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -59,16 +61,50 @@ final class HostPorts {
         }
     }
 
+    /// Publishes the ports that clients call, where the compose file does not. A service that uses the network of another one can
+    /// publish nothing itself, and is left as it is.
+    ///
+    /// @param clientPorts by the name of the service
+    static void publishClientPorts(
+            ProjectModel project, Map<String, Integer> clientPorts, Consumer<String> notes) {
+        List<String> added = new ArrayList<>();
+        project.services()
+                .forEach((name, service) -> {
+                    Integer port = clientPorts.get(name);
+                    if (port != null && !service.has("network_mode") && !publishes(service, port)) {
+                        service.withArrayProperty("ports").add("127.0.0.1::" + port);
+                        added.add(name + ":" + port);
+                    }
+                });
+        if (!added.isEmpty()) {
+            notes.accept(
+                    "the compose file does not publish %s, so this run does, on 127.0.0.1"
+                            .formatted(String.join(", ", added)));
+        }
+    }
+
+    private static boolean publishes(ObjectNode service, int tcpPort) {
+        return service.path("ports")
+                .valueStream()
+                .flatMapToInt(entry -> expand(Published.of(entry).inContainer.replace("/tcp", "")))
+                .anyMatch(port -> port == tcpPort);
+    }
+
+    /// Returns the ports of a text such as `8000` or `8000-8010`; none for any other text.
+    private static IntStream expand(String ports) {
+        Matcher range = RANGE.matcher(ports);
+        return range.matches()
+                ? IntStream.rangeClosed(
+                        Integer.parseInt(range.group(1)),
+                        Integer.parseInt(range.group(range.group(2) == null ? 1 : 2)))
+                : IntStream.empty();
+    }
+
     /// The published ports of a project at which something listens already.
     static IntStream taken(ProjectModel project) {
         return project.services().values().stream()
                 .flatMap(service -> service.path("ports").valueStream())
-                .map(entry -> RANGE.matcher(Published.of(entry).onHost))
-                .filter(Matcher::matches)
-                .flatMapToInt(range ->
-                        IntStream.rangeClosed(
-                                Integer.parseInt(range.group(1)),
-                                Integer.parseInt(range.group(range.group(2) == null ? 1 : 2))))
+                .flatMapToInt(entry -> expand(Published.of(entry).onHost))
                 .filter(HostPorts::isTaken);
     }
 

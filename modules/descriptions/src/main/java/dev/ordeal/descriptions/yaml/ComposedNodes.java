@@ -47,6 +47,9 @@ final class ComposedNodes extends ForeignNodes {
     /// Null until it is needed, since the engine accepts projects that we cannot read.
     private volatile @Nullable ComposeFile file;
 
+    /// Whether a node's client port cannot be published. Advice about the network would then mislead.
+    private volatile boolean lacksClientPort;
+
     ComposedNodes(ComposeSection compose, Path description, Path here, List<Port> ports) {
         super(here);
         this.section = compose;
@@ -78,11 +81,22 @@ final class ComposedNodes extends ForeignNodes {
                                 files,
                                 section.without(),
                                 section.share(),
+                                listClientPorts(),
                                 here,
                                 HostPrograms.of(description),
                                 HostPrograms.keysWithCommands(description)));
         project = started;
         started.start(ComposedNodes::parse, notes);
+    }
+
+    private Map<String, Integer> listClientPorts() {
+        Map<String, Integer> byService = new TreeMap<>();
+        for (String service : services) {
+            section.portsOf(service, ports).stream()
+                    .filter(port -> port.name().equals(TestedSystem.CLIENT))
+                    .forEach(port -> byService.put(service, port.number()));
+        }
+        return byService;
     }
 
     @Override
@@ -93,7 +107,9 @@ final class ComposedNodes extends ForeignNodes {
 
     @Override
     Optional<String> startAdvice() {
-        return Optional.ofNullable(project).flatMap(EngineProject::startAdvice);
+        return Optional.ofNullable(project)
+                .flatMap(EngineProject::startAdvice)
+                .filter(advice -> !lacksClientPort);
     }
 
     private static ObjectNode parse(String yaml) {
@@ -179,25 +195,31 @@ final class ComposedNodes extends ForeignNodes {
     /// Only published ports are reachable from this machine. The other services reach all by the name of the service.
     @Override
     SortedMap<String, Address> addresses(NodeId node) throws IOException {
+        PortBindings bindings = inspectPorts(container(node));
         SortedMap<String, Address> addresses = new TreeMap<>();
         for (Port port : portsOf(node)) {
-            int published = published(node, port);
-            if (published == 0 && port.name().equals(TestedSystem.CLIENT)) {
-                throw new IOException(
-                        "service %s of %s does not publish its port %s: add  ports: [\"127.0.0.1::%s\"]"
-                                .formatted(
-                                        service(node),
-                                        files.getFirst(),
-                                        port.number(),
-                                        port.number()));
+            Optional<Address> published = bindings.find(port.number());
+            if (published.isEmpty() && port.name().equals(TestedSystem.CLIENT)) {
+                throw bindings.isRunning ? failUnpublished(node, port) : failEnded(node);
             }
             addresses.put(
                     port.name(),
-                    published > 0
-                            ? new Address("127.0.0.1", published)
-                            : new Address(service(node), port.number()));
+                    published.orElseGet(() -> new Address(service(node), port.number())));
         }
         return addresses;
+    }
+
+    private IOException failEnded(NodeId node) throws IOException {
+        return new IOException(
+                "service %s of %s does not run: %s"
+                        .formatted(service(node), files.getFirst(), lastWords(node)));
+    }
+
+    private IOException failUnpublished(NodeId node, Port port) {
+        lacksClientPort = true;
+        return new IOException(
+                "service %s of %s runs, but the engine does not publish its port %s: give the service a network of its own that is not internal, and no network_mode"
+                        .formatted(service(node), files.getFirst(), port.number()));
     }
 
     ComposeFile readFile() {
@@ -225,14 +247,9 @@ final class ComposedNodes extends ForeignNodes {
         String container =
                 findContainer(service, "-q")
                         .orElseThrow(() -> new IOException("service " + service + " does not run"));
-        Optional<String> published =
-                DockerCommand.run("port", container)
-                        .lines()
-                        .filter(line -> line.startsWith(port + "/tcp"))
-                        .findFirst();
+        Optional<Address> published = inspectPorts(container).find(port);
         if (published.isPresent()) {
-            return new Address(
-                    "127.0.0.1", Integer.parseInt(published.get().replaceFirst(".*:", "")));
+            return published.get();
         }
         String addresses =
                 DockerCommand.run(
@@ -243,21 +260,28 @@ final class ComposedNodes extends ForeignNodes {
         return new Address(addresses.strip().replaceFirst(" .*", ""), port);
     }
 
-    /// The port of this machine, or 0.
-    private int published(NodeId node, Port port) throws IOException {
-        try {
-            String said =
-                    DockerCommand.run("port", container(node), Integer.toString(port.number()));
-            String address = said.lines().findFirst().orElse(":0");
-            return Integer.parseInt(address.substring(address.lastIndexOf(':') + 1).strip());
-        } catch (IOException e) {
-            if (port.name().equals(TestedSystem.CLIENT)) {
-                String ended = " does not run: " + lastWords(node);
-                throw new IOException(
-                        "service " + service(node) + " of " + files.getFirst() + ended, e);
-            }
-            return 0;
+    /// The state of a container and its published ports, from one inspection. A container that has ended publishes nothing.
+    ///
+    /// @param lines one for each binding, such as `8000/tcp 49153`
+    private record PortBindings(boolean isRunning, List<String> lines) {
+        Optional<Address> find(int port) {
+            String prefix = port + "/tcp ";
+            return lines.stream()
+                    .filter(line -> line.startsWith(prefix))
+                    .map(line ->
+                            new Address(
+                                    "127.0.0.1", Integer.parseInt(line.substring(prefix.length()))))
+                    .findFirst();
         }
+    }
+
+    private static PortBindings inspectPorts(String container) throws IOException {
+        String format =
+                "{{println .State.Status}}{{range $port, $bindings := .NetworkSettings.Ports}}"
+                        + "{{range $bindings}}{{println $port .HostPort}}{{end}}{{end}}";
+        List<String> lines = DockerCommand.lines("inspect", "--format", format, container);
+        return new PortBindings(
+                lines.getFirst().matches("running|paused"), lines.subList(1, lines.size()));
     }
 
     private String lastWords(NodeId node) throws IOException {

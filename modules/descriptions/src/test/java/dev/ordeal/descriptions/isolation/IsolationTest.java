@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -86,6 +87,52 @@ final class IsolationTest {
                 .isEqualTo("{'networks':{'default':{}},'dns':['127.0.0.1']}");
         assertThat(at(project, "/services/side") + at(project, "/services/proxy"))
                 .doesNotContain("dns");
+    }
+
+    @Test
+    void aServiceKeepsOnlyNameServersThatItReachesAndOtherwiseGetsOurs() throws IOException {
+        ProjectModel project =
+                project(
+                        """
+                        {services: {app: {networks: {front: {}}, dns: ['192.0.2.1']},
+                                    db: {networks: {back: {}}, depends_on: {app: {condition: 'service_healthy'}}},
+                                    own: {networks: {back: {}}, dns: ['192.0.2.1', '172.30.2.9']}},
+                         networks: {front: {ipam: {config: [{subnet: '172.30.1.0/24'}]}},
+                                    back: {internal: true, ipam: {config: [{subnet: '172.30.2.0/24'}]}}}}
+                        """);
+        ClosedNetworks networks = new ClosedNetworks(project, List.of(), new Random(1));
+
+        networks.close(new ClosedBridge.Engine("Debian", "20.10.24"));
+        networks.addNameServer("helper", Map.of("run", "1"));
+
+        assertThat(at(project, "/services/ordeal-dns/networks"))
+                .isEqualTo(
+                        "{'back':{'ipv4_address':'172.30.2.253'},'front':{'ipv4_address':'172.30.1.253'}}");
+        assertThat(at(project, "/services/ordeal-dns/labels")).isEqualTo("{'run':'1'}");
+        assertThat(at(project, "/services/app/dns")).isEqualTo("['172.30.1.253']");
+        assertThat(at(project, "/services/db/dns")).isEqualTo("['172.30.2.253']");
+        assertThat(at(project, "/services/db/depends_on")).contains("'app'", "'ordeal-dns'");
+        assertThat(at(project, "/services/own/dns")).isEqualTo("['172.30.2.9']");
+    }
+
+    @Test
+    void aClientPortIsPublishedUnlessTheFileDoesThatOrTheServiceCannot() throws IOException {
+        ProjectModel project =
+                project(
+                        """
+                        {services: {exposed: {expose: ['80'], ports: ['80/udp']},
+                                    ranged: {ports: ['79-81']},
+                                    long: {ports: [{target: 80, published: '8080'}]},
+                                    side: {network_mode: 'service:long'},
+                                    other: {expose: ['80']}}}
+                        """);
+        List<String> notes = new ArrayList<>();
+
+        HostPorts.publishClientPorts(
+                project, Map.of("exposed", 80, "ranged", 80, "long", 80, "side", 80), notes::add);
+
+        assertThat(at(project, "/services/exposed/ports")).isEqualTo("['80/udp','127.0.0.1::80']");
+        assertThat(notes).singleElement().asString().contains("does not publish exposed:80, so");
     }
 
     @ParameterizedTest

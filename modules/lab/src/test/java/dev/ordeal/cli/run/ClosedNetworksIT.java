@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs a server on the engine that starts only if it reaches a listener of this test, at an address of this machine in another network.
 @Tag("docker")
@@ -113,6 +115,46 @@ final class ClosedNetworksIT {
         assertThat(run("compose: {file: compose.yaml, nodes: [app], share: [network]}", RUN))
                 .contains("reach the real network");
         assertThat(calls).hasValue(1);
+    }
+
+    /// The resolver waits a minute for an answer, which is longer than the run waits for the node.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUnknownNameFailsWithoutATimeout(boolean isCompose) throws Exception {
+        Files.writeString(
+                project.resolve("server.pl"),
+                """
+                $ENV{RES_OPTIONS} = "timeout:30 attempts:2";
+                gethostbyname($_) and die "$_ is known\\n" for ("nobody", "nobody.invalid");
+                gethostbyname("%s") or die "its own name is unknown\\n";
+                die "all lookups have ended\\n";
+                """
+                        .formatted(isCompose ? "app" : "n1"));
+        String nodes =
+                isCompose
+                        ? "compose: {file: compose.yaml, nodes: [app]}"
+                        : "nodes: 1\nstart: [perl, server.pl]\ndocker: {image: \"%s\"}"
+                                .formatted(image);
+
+        assertThat(
+                        run(
+                                nodes,
+                                RUN
+                                        + " --start-timeout 20s"
+                                        + (isCompose ? "" : " --cluster docker")))
+                .contains("all lookups have ended");
+    }
+
+    @Test
+    void aClientPortThatCannotBePublishedIsNamed() throws Exception {
+        Files.writeString(
+                project.resolve("compose.yaml"),
+                "services: {app: {image: '%s', command: [sleep, '100'], network_mode: none}}"
+                        .formatted(image));
+
+        assertThat(run("compose: {file: compose.yaml, nodes: [app]}", RUN))
+                .contains("runs, but the engine does not publish its port 8000")
+                .doesNotContain("does not run", "share: [network]");
     }
 
     @Test
