@@ -111,6 +111,7 @@ final class Chaos implements AutoCloseable {
         try (LiveCluster cluster = nodes.apply(loop)) {
             listenOutsideRun(cluster);
             loop.runUntil(cluster.start());
+            cluster.beginLoad();
             running = cluster;
             begun.countDown();
             boolean isDue =

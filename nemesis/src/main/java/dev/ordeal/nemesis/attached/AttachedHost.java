@@ -22,6 +22,7 @@ import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.Attached.Ability;
 import dev.ordeal.nemesis.system.DataFiles;
 import dev.ordeal.nemesis.system.DefinesFaults;
+import dev.ordeal.nemesis.system.EngineRestarts.Handover;
 import dev.ordeal.nemesis.system.WallClocks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -67,6 +69,9 @@ final class AttachedHost extends PublishedHost<String> {
     /// The same, unless the system cuts links itself.
     private final @Nullable ContainerFaults network;
 
+    /// Empty unless the containers belong to the run.
+    private final Optional<RestartTakeover> restarts;
+
     private boolean begun;
 
     AttachedHost(ClusterSpec spec, Attached system) {
@@ -78,6 +83,7 @@ final class AttachedHost extends PublishedHost<String> {
         containers =
                 engine == null ? null : new ContainerFaults(engine, spec.directory(), incidents);
         commands = new AttachedCommands(incidents, engine == null ? null : calls);
+        restarts = system.engineRestarts().map(own -> new RestartTakeover(own, commands));
         network =
                 inContainers.filter(InContainers::cutsLinksItself).isPresent() ? null : containers;
         boolean hasOwnCommands = network == null || !DefinesFaults.of(system).isEmpty();
@@ -118,12 +124,30 @@ final class AttachedHost extends PublishedHost<String> {
                     "no node can be added to " + system.name() + ", which is already running");
         }
         makeDirectory(node);
-        locate(node);
+        restarts.ifPresentOrElse(
+                own -> own.retryWhileRestarting(node, spec.startTimeout(), () -> locate(node)),
+                () -> locate(node));
         Life life = life(node);
         started.put(node, system.startedAt(node));
         if (life == Life.DEAD && whyNot(Control.KILL).isEmpty()) {
             spec.notes().accept(node + " does not run: starting it");
         }
+    }
+
+    @Override
+    public Handover takeOverRestarts(NodeId node) {
+        Handover handover = restarts.map(own -> own.takeOver(node)).orElse(Handover.NONE);
+        if (!handover.earlierExitCodes().isEmpty()) {
+            // The engine may have started the node again since it was prepared.
+            var _ = life(node);
+            started.put(node, system.startedAt(node));
+        }
+        return handover;
+    }
+
+    @Override
+    public OptionalInt exitCodeForPolicy(NodeId node) {
+        return restarts.orElseThrow().exitCodeForPolicy(node);
     }
 
     /// A restarted container may have other addresses.
@@ -146,6 +170,7 @@ final class AttachedHost extends PublishedHost<String> {
             }
         }
         started.put(node, startedAt);
+        restarts.ifPresent(own -> own.noteStart(node));
         if (containers != null) {
             containers.started(
                     node, commands.ask("ps", () -> ((InContainers) system).container(node)));
@@ -171,6 +196,7 @@ final class AttachedHost extends PublishedHost<String> {
 
     @Override
     public void expectEndByCommand(NodeId node) {
+        restarts.ifPresent(own -> own.expectEndByCommand(node));
         if (containers != null) {
             containers.disturbances().forget(node);
         }

@@ -170,6 +170,11 @@ public interface Cluster extends AutoCloseable {
     /// Sets whether a power failure loses all unsynced data. Otherwise a simulated disk keeps a random part of it.
     default void loseAllUnsyncedData(boolean losesAll) {}
 
+    /// Waits until the nodes that a restart policy has started again during the start stay up. Fails if one keeps exiting.
+    default CompletableFuture<Void> awaitStableStart() {
+        return CompletableFuture.completedFuture(null);
+    }
+
     /// Is told that the nodes have started and answered, and that the load begins.
     default void beginLoad() {}
 

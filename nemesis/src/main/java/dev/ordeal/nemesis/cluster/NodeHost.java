@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.cluster;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.system.EngineRestarts.Handover;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.Shell;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Function;
@@ -47,6 +49,16 @@ public interface NodeHost extends Shells, AutoCloseable {
     /// Whether the two versions of an upgrade have different images, if all nodes of a version share one.
     default boolean haveDifferentImages() {
         return false;
+    }
+
+    /// Makes the node's engine leave its restarts to Ordeal, if the node has a restart policy there. Called once, after [#prepare(NodeId)].
+    default Handover takeOverRestarts(NodeId node) {
+        return Handover.NONE;
+    }
+
+    /// The exit code to which a restart policy applies. It is empty if the node runs again, or if a command of a fault may have ended it.
+    default OptionalInt exitCodeForPolicy(NodeId node) {
+        return OptionalInt.of(containers().orElseThrow().exitCode(node));
     }
 
     /// Whether something else has started the node again since it was started or this was last asked. Called after [#life(NodeId)].

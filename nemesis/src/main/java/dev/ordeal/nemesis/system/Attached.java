@@ -59,6 +59,11 @@ public interface Attached extends TestedSystem {
         return false;
     }
 
+    /// Empty unless the nodes are containers that [#begin()] has created, so that Ordeal may change their restart policies.
+    default Optional<EngineRestarts> engineRestarts() {
+        return Optional.empty();
+    }
+
     /// The addresses of a node's ports from this machine.
     SortedMap<String, Address> addresses(NodeId node) throws IOException;
 

@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.system;
 
 import java.time.Duration;
+import java.util.Optional;
 
 /// When Docker starts a container again that has exited.
 ///
@@ -10,6 +11,22 @@ public record RestartPolicy(boolean afterSuccess, int maxRestarts) {
 
     /// A container that has run for so long counts as started successfully, which resets the back-off.
     public static final Duration STABLE = Duration.ofSeconds(10);
+
+    /// Returns the policy with a name of Docker or Compose, such as `on-failure`; empty if there is none.
+    ///
+    /// @param maxAttempts of `on-failure`; 0: any number
+    public static Optional<RestartPolicy> named(String name, int maxAttempts) {
+        return switch (name) {
+            case "always", "unless-stopped", "any" ->
+                    Optional.of(new RestartPolicy(true, Integer.MAX_VALUE));
+            case "on-failure" ->
+                    Optional.of(
+                            new RestartPolicy(
+                                    false, maxAttempts == 0 ? Integer.MAX_VALUE : maxAttempts));
+            case "", "no", "none" -> Optional.of(NO);
+            default -> Optional.empty();
+        };
+    }
 
     /// Whether a container that has been restarted this often is restarted once more.
     public boolean restartsAfter(int exitCode, int restarts) {

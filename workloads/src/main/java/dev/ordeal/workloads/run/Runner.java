@@ -151,7 +151,8 @@ public final class Runner {
                         .thenCompose(started -> keys.avoidOldData())
                         .thenCompose(chosen -> readiness.runOpeningOperations())
                         .thenCompose(opened -> readiness.awaitFirstAnswers())
-                        .thenCompose(answered -> keys.prepare())
+                        .thenCompose(answered -> cluster.awaitStableStart())
+                        .thenCompose(stable -> keys.prepare())
                         .thenCompose(prepared -> clients.openIfSlow())
                         .thenCompose(opened -> probes.runBeforeLoad())
                         .exceptionallyCompose(this::handleFailedStart));

@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 
 /// The keys `restart`, `deploy.restart_policy`, `healthcheck` and `post_start` of a service.
 ///
@@ -46,17 +47,12 @@ record ServiceLifecycle(
             attempts = Integer.parseInt(name.substring(name.indexOf(':') + 1));
             name = "on-failure";
         }
-        return switch (name) {
-            case "always", "unless-stopped", "any" -> new RestartPolicy(true, Integer.MAX_VALUE);
-            case "on-failure" ->
-                    new RestartPolicy(false, attempts == 0 ? Integer.MAX_VALUE : attempts);
-            case "", "no", "none" -> RestartPolicy.NO;
-            default -> {
-                condition.problem(
-                        "this must be no, always, unless-stopped, on-failure or on-failure:N");
-                yield RestartPolicy.NO;
-            }
-        };
+        Optional<RestartPolicy> policy = RestartPolicy.named(name, attempts);
+        if (policy.isEmpty()) {
+            condition.problem(
+                    "this must be no, always, unless-stopped, on-failure or on-failure:N");
+        }
+        return policy.orElse(RestartPolicy.NO);
     }
 
     private static List<String> healthTest(Value check) {

@@ -9,6 +9,7 @@ import dev.ordeal.nemesis.docker.EngineCalls;
 import dev.ordeal.nemesis.docker.InContainers;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Attached;
+import dev.ordeal.nemesis.system.EngineRestarts;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -108,6 +109,13 @@ class AttachedSystem extends YamlSystem implements Attached, InContainers {
         return nodes instanceof ComposedNodes project
                 ? project.mounts(node)
                 : InContainers.super.mounts(node);
+    }
+
+    @Override
+    public Optional<EngineRestarts> engineRestarts() {
+        return nodes instanceof ComposedNodes project
+                ? Optional.of(new ComposedRestarts(project))
+                : Optional.empty();
     }
 
     @Override

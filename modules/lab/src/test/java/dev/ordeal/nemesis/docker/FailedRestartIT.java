@@ -4,6 +4,7 @@ import static dev.ordeal.nemesis.docker.RelayedRun.await;
 import static dev.ordeal.nemesis.docker.RelayedRun.docker;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.nemesis.cluster.Command;
 import java.io.IOException;
 import java.net.ServerSocket;
@@ -112,13 +113,26 @@ final class FailedRestartIT {
         }
     }
 
-    /// With a restart policy, the container may be running, restarting or dead whenever Ordeal looks.
     @ParameterizedTest
     @Tag("docker")
-    @CsvSource({"kill:one, no", "stop:one, no", "kill:one, always"})
-    void aComposeService(String fault, String restartPolicy) throws Exception {
-        describeComposeProject(restartPolicy);
+    @ValueSource(strings = {"kill:one", "stop:one"})
+    void aComposeService(String fault) throws Exception {
+        describeComposeProject("no");
         assertViolated("--faults " + fault, "");
+    }
+
+    /// The policy excuses the first exits, until the node has used up its restarts or its time to recover.
+    @ParameterizedTest
+    @Tag("docker")
+    @CsvSource({
+        "on-failure:2, exit code 3",
+        "always, 'exit code 3, it keeps exiting after healing'"
+    })
+    void aComposeServiceThatItsPolicyRestartsInVain(String restartPolicy, String exit)
+            throws Exception {
+        describeComposeProject(restartPolicy);
+        assertViolated("--faults kill:one", exit);
+        assertThat(run.readHistories()).contains(Excuse.RESTART_POLICY.words());
     }
 
     @Test
@@ -168,9 +182,7 @@ final class FailedRestartIT {
     /// Interrupts the run after the node's failure. Otherwise it would wait for minutes for the dead node to answer a probe.
     private void assertViolated(String options, String exit) throws Exception {
         run.startRun("--time 4s " + options);
-        await(
-                "the failed restart",
-                () -> !run.process().isAlive() || run.readHistories().contains("\"f\":\"node\""));
+        await("the failed restart", () -> !run.process().isAlive() || run.hasUnexcusedFailure());
         run.process().toHandle().destroy();
 
         assertThat(run.awaitExit()).as(run::output).isEqualTo(1);

@@ -127,6 +127,12 @@ final class RelayedRun implements AutoCloseable {
         return text.toString();
     }
 
+    boolean hasUnexcusedFailure() throws IOException {
+        return readHistories()
+                .lines()
+                .anyMatch(line -> line.contains("\"f\":\"node\"") && !line.contains("\"excuse"));
+    }
+
     /// The kinds of the incidents in all records.
     List<String> incidents() throws IOException {
         return Pattern.compile("\"f\":\"incident\".*?\"kind\":\"([a-z-]+)\"")

@@ -72,6 +72,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
@@ -223,15 +224,44 @@ public final class LiveCluster implements Cluster {
                             }
                             prepare(all);
                             first.stream()
-                                    .filter(node -> host.life(node) == Life.RUNNING)
+                                    .filter(node ->
+                                            containers.isOnEngine(node)
+                                                    || host.life(node) == Life.RUNNING)
                                     .forEach(node -> watch.of(node).started());
+                            first.forEach(this::reportEarlierExits);
                             watch.open();
                             startNodes(first);
                             host.afterFirstStart();
                         })
-                .thenCompose(reached -> faults.tryOutClocks(first))
+                .thenCompose(reached -> awaitStableStart())
+                .thenCompose(stable -> faults.tryOutClocks(first))
                 .thenCompose(clocks -> workers.ask(this::prepareSystem))
                 .exceptionally(this::failWithExplanation);
+    }
+
+    private void reportEarlierExits(NodeId node) {
+        BooleanSupplier loggedFailure =
+                () -> {
+                    watch.lookAtAll(/* wholeLog= */ true);
+                    return watch.of(node).hasCrashed();
+                };
+        containers.judgeEarlierExits(node, loggedFailure).forEach(this::report);
+    }
+
+    @Override
+    public CompletableFuture<Void> awaitStableStart() {
+        if (!containers.hasAnyOnEngine()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        return workers.await(() -> {
+            watch.lookAtAll(/* wholeLog= */ true);
+            NodeId node = containers.awaitStableStart().orElse(null);
+            if (node != null) {
+                throw new ClusterException.ProgramFailed(
+                        node,
+                        node + " keeps exiting while it starts: " + watch.of(node).lastWords());
+            }
+        });
     }
 
     private void startNodes(List<NodeId> first) throws InterruptedException {
@@ -452,8 +482,13 @@ public final class LiveCluster implements Cluster {
             return;
         }
         NodeId node = new NodeId(failure.node());
+        RestartState restart = containers.restartOf(node).orElse(null);
+        if (restart == null) {
+            report(failure);
+            return;
+        }
         report(containers.exited(node, failure, watch.of(node).hasCrashed()));
-        restarter.schedule(node, containers.of(node).orElseThrow().restart());
+        restarter.schedule(node, restart);
     }
 
     private void report(NodeFailed failure) {
@@ -623,6 +658,11 @@ public final class LiveCluster implements Cluster {
 
     @Override
     public void beginLoad() {
+        // The engine accepts connections for a container that does not listen yet, so only answers
+        // show that its start is over.
+        if (containers.hasAnyOnEngine()) {
+            containers.applicationStarted();
+        }
         if (hasTiming) {
             host.supervisor().orElseThrow().endStart();
         }

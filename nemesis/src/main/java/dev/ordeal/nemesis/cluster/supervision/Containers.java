@@ -4,29 +4,43 @@ import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.cluster.ExitWords;
 import dev.ordeal.nemesis.cluster.NodeHost;
 import dev.ordeal.nemesis.cluster.supervision.RestartState.Status;
 import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.system.EngineRestarts.Handover;
 import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.Lifecycle;
+import dev.ordeal.nemesis.system.RestartPolicy;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 
-/// The state of the nodes that have a [Lifecycle], and the faults that may explain their exits. Only the services of a compose file in
-/// virtual time have one; for other nodes, nothing here has an effect. Any thread may call its methods.
+/// The state of the nodes whose restart policy Ordeal applies, and the faults that may explain their exits. These are the services of a
+/// compose file in virtual time, which have a [Lifecycle], and the nodes with a policy in a compose project on the engine. For other
+/// nodes, nothing here has an effect. Any thread may call its methods.
 public final class Containers {
     public record Tracked(
             Lifecycle lifecycle, RestartState restart, ContainerReadiness readiness) {}
 
     private final ClusterSpec spec;
     private final NodeHost host;
-    private final Map<NodeId, Tracked> nodes = new ConcurrentSkipListMap<>();
+    private final Map<NodeId, RestartState> restarts = new ConcurrentSkipListMap<>();
+
+    /// Those among them that are simulated.
+    private final Map<NodeId, Tracked> simulated = new ConcurrentSkipListMap<>();
+
+    /// For those on the engine, the codes of the exits before Ordeal took their restarts over.
+    private final Map<NodeId, List<Integer>> earlierExitCodes = new ConcurrentSkipListMap<>();
+
     private final List<Injection> inForce = new CopyOnWriteArrayList<>();
 
     /// The nodes whose exit was a finding, so that nobody needs to wait for their recovery.
@@ -47,40 +61,67 @@ public final class Containers {
     public void prepare(NodeId node) {
         if (spec.systemOf(node) instanceof FromImages system && host.containers().isPresent()) {
             system.lifecycle(node)
-                    .ifPresent(lifecycle -> {
-                        RestartState restart = new RestartState(lifecycle.restart());
-                        if (spec.services().takesClients(node)) {
-                            restart.markAsServer();
-                        }
-                        nodes.put(
-                                node,
-                                new Tracked(
-                                        lifecycle,
-                                        restart,
-                                        new ContainerReadiness(node, lifecycle, spec, host)));
-                    });
+                    .ifPresent(lifecycle ->
+                            simulated.put(
+                                    node,
+                                    new Tracked(
+                                            lifecycle,
+                                            track(node, lifecycle.restart()),
+                                            new ContainerReadiness(node, lifecycle, spec, host))));
+            return;
+        }
+        Handover handover = host.takeOverRestarts(node);
+        if (!handover.equals(Handover.NONE)) {
+            track(node, handover.policy()).started(System.nanoTime(), /* byPolicy= */ false);
+            earlierExitCodes.put(node, handover.earlierExitCodes());
         }
     }
 
-    public boolean isEmpty() {
-        return nodes.isEmpty();
+    private RestartState track(NodeId node, RestartPolicy policy) {
+        RestartState restart = new RestartState(policy);
+        if (spec.services().takesClients(node)) {
+            restart.markAsServer();
+        }
+        restarts.put(node, restart);
+        return restart;
     }
 
+    public boolean isEmpty() {
+        return restarts.isEmpty();
+    }
+
+    /// Empty unless the node is a simulated container.
     public Optional<Tracked> of(NodeId node) {
-        return Optional.ofNullable(nodes.get(node));
+        return Optional.ofNullable(simulated.get(node));
+    }
+
+    public Optional<RestartState> restartOf(NodeId node) {
+        return Optional.ofNullable(restarts.get(node));
+    }
+
+    /// Whether the node is a container of a real engine, whose restarts Ordeal has taken over.
+    public boolean isOnEngine(NodeId node) {
+        return earlierExitCodes.containsKey(node);
+    }
+
+    public boolean hasAnyOnEngine() {
+        return !earlierExitCodes.isEmpty();
     }
 
     public boolean is(NodeId node, Status status) {
-        return of(node).filter(container -> container.restart.status() == status).isPresent();
+        return restartOf(node).filter(restart -> restart.status() == status).isPresent();
     }
 
     /// Whether it may be down although no fault is in force on it.
     public boolean mayBeDown(NodeId node) {
         return is(node, Status.COMPLETED)
                 || (!is(node, Status.EXITED)
-                        && of(node).filter(container ->
-                                        container.lifecycle.restart().maxRestarts() > 0)
-                                .isPresent());
+                        && restartOf(node).filter(RestartState::hasPolicy).isPresent());
+    }
+
+    /// Whether the node is on the engine, and its policy has excused each of its exits so far.
+    boolean isRecoveringOnEngine(NodeId node) {
+        return isOnEngine(node) && !failed.contains(node) && !is(node, Status.EXITED);
     }
 
     /// Whether its own settings allow it more time to become ready.
@@ -89,10 +130,8 @@ public final class Containers {
     }
 
     void started(NodeId node, boolean byPolicy) {
-        of(node).ifPresent(container -> {
-            container.readiness.started(System.nanoTime());
-            container.restart.started(System.nanoTime(), byPolicy);
-        });
+        of(node).ifPresent(container -> container.readiness.started(System.nanoTime()));
+        restartOf(node).ifPresent(restart -> restart.started(System.nanoTime(), byPolicy));
     }
 
     public void applicationStarted() {
@@ -121,18 +160,42 @@ public final class Containers {
     }
 
     private void findServers() {
-        nodes.values().stream()
+        simulated.values().stream()
                 .filter(container -> !container.readiness.openPorts().isEmpty())
                 .forEach(container -> container.restart.markAsServer());
+    }
+
+    /// Returns the exits of a node before its restarts were taken over, as the history shall have them. Call it once.
+    ///
+    /// @param loggedFailure tells whether its log so far has a failure, such as a panic
+    public List<NodeFailed> judgeEarlierExits(NodeId node, BooleanSupplier loggedFailure) {
+        List<NodeFailed> exits = new ArrayList<>();
+        for (int code : earlierExitCodes.getOrDefault(node, List.of())) {
+            NodeFailed exit =
+                    new NodeFailed(
+                            System.nanoTime(),
+                            node.name(),
+                            ExitWords.of(code),
+                            "",
+                            List.of(),
+                            null);
+            exits.add(judge(node, exit, code, loggedFailure.getAsBoolean()));
+            started(node, /* byPolicy= */ true);
+        }
+        return exits;
     }
 
     /// Takes the exit of a node, and returns it as the history shall have it.
     ///
     /// @param loggedFailure whether the log of the process has a failure, such as a panic
     public NodeFailed exited(NodeId node, NodeFailed exit, boolean loggedFailure) {
-        RestartState restart = of(node).orElseThrow().restart;
+        OptionalInt code = host.exitCodeForPolicy(node);
+        return code.isPresent() ? judge(node, exit, code.getAsInt(), loggedFailure) : exit;
+    }
+
+    private NodeFailed judge(NodeId node, NodeFailed exit, int code, boolean loggedFailure) {
+        RestartState restart = restartOf(node).orElseThrow();
         long now = System.nanoTime();
-        int code = host.containers().orElseThrow().exitCode(node);
         RestartState.Outcome outcome =
                 restart.exited(
                         code,
@@ -164,15 +227,28 @@ public final class Containers {
         inForce.forEach(this::healed);
         // The time to recover, the longest back-off, and two probations. Only a loop that the user
         // has allowed lasts so long.
-        long deadline = System.nanoTime() + 4 * RestartState.RECOVERY_NANOS;
-        while (System.nanoTime() < deadline
-                && nodes.entrySet().stream()
-                        .anyMatch(node ->
-                                !failed.contains(node.getKey())
-                                        && node.getValue()
-                                                .restart
-                                                .isOnProbation(System.nanoTime()))) {
+        awaitEndOfProbations(4 * RestartState.RECOVERY_NANOS);
+    }
+
+    /// At the start on the engine: waits until each restarted node has stayed up, and returns one that still keeps exiting.
+    public Optional<NodeId> awaitStableStart() throws InterruptedException {
+        awaitEndOfProbations(spec.startTimeout().plus(RestartPolicy.STABLE).toNanos());
+        return findOnProbation();
+    }
+
+    private void awaitEndOfProbations(long limitNanos) throws InterruptedException {
+        long deadline = System.nanoTime() + limitNanos;
+        while (System.nanoTime() < deadline && findOnProbation().isPresent()) {
             Thread.sleep(200);
         }
+    }
+
+    private Optional<NodeId> findOnProbation() {
+        return restarts.entrySet().stream()
+                .filter(node ->
+                        !failed.contains(node.getKey())
+                                && node.getValue().isOnProbation(System.nanoTime()))
+                .map(Map.Entry::getKey)
+                .findFirst();
     }
 }

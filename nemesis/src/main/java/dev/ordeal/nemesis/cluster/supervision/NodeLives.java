@@ -190,7 +190,15 @@ public final class NodeLives {
 
     private void launch(NodeId node, boolean byPolicy) {
         inElectionStorm.remove(node);
-        refusing.remove(node);
+        // A node that refuses a damaged file does so after each restart, and the engine's nodes are
+        // not awaited then.
+        if (!byPolicy || !containers.isOnEngine(node)) {
+            refusing.remove(node);
+        }
+        if (containers.isOnEngine(node)) {
+            // The watch must not take this start, which takes a while, for somebody else's.
+            watch.of(node).ending();
+        }
         watch.of(node).starting();
         // An attached node runs already at its first start, and may lead.
         if (wasStarted(node)) {
@@ -217,7 +225,9 @@ public final class NodeLives {
     /// @return false if it is paused, so that the restart is still due
     boolean restartByPolicy(NodeId node) {
         if (driven.get(node) == Life.RUNNING) {
-            host.kill(node);
+            if (!containers.isOnEngine(node)) {
+                host.kill(node);
+            }
             launch(node, /* byPolicy= */ true);
             overdue.add(node);
         }
@@ -383,7 +393,8 @@ public final class NodeLives {
             driven.put(node, Life.DEAD);
         } else if (!disks.isUnwritable(node)
                 && !served.contains(node)
-                && !interrupted.contains(node)) {
+                && !interrupted.contains(node)
+                && !containers.isRecoveringOnEngine(node)) {
             throw new ClusterException.ProgramFailed(
                     node, node + " ended while starting: " + lastWords);
         }

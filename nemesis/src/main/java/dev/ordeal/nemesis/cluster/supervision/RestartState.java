@@ -52,6 +52,10 @@ public final class RestartState {
         backOff = byPolicy ? backOff : Duration.ZERO;
     }
 
+    boolean hasPolicy() {
+        return policy.maxRestarts() > 0;
+    }
+
     /// A server is no one-shot service, whatever its exit code.
     synchronized void markAsServer() {
         isServer = true;
