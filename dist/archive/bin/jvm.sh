@@ -77,17 +77,30 @@ overridden() {
   return 1
 }
 
-# has_short_inputs ARGUMENT…: whether the arguments name files or directories, and every file has less than 8 MB.
-has_short_inputs() {
+# classify_inputs ARGUMENT…: sets inputs by the files and directories that the arguments name. It is "batch" for 20 to 500 files of
+# less than 32 KB each, else "short" if every file has less than 8 MB, and else "long".
+classify_inputs() {
+  inputs=long
   for word; do
     shift
     case $word in
-      -) return 1 ;;
+      -) return ;;
       /*) if [ -e "$word" ]; then set -- "$@" "$word"; fi ;;
       *) if [ -e "./$word" ]; then set -- "$@" "./$word"; fi ;;
     esac
   done
-  [ $# -gt 0 ] && [ -z "$(find -L "$@" ! -type d ! \( -type f -size -16384 \) -print -quit 2> /dev/null)" ]
+  if [ $# -eq 0 ] || ! are_smaller_than 8192 "$@"; then return; fi
+  inputs=short
+  if [ $# -eq 1 ] && [ -f "$1" ]; then return; fi
+  count=$(find -L "$@" -type f 2> /dev/null | wc -l)
+  if [ "$count" -ge 20 ] && [ "$count" -le 500 ] && are_smaller_than 32 "$@"; then inputs=batch; fi
+}
+
+# are_smaller_than KB PATH…: whether there are only regular files of less than this size.
+are_smaller_than() {
+  blocks=$((2 * $1))
+  shift
+  [ -z "$(find -L "$@" ! -type d ! \( -type f -size "-$blocks" \) -print -quit 2> /dev/null)" ]
 }
 
 # start CLASS-PATH ARCHIVE ARGUMENT…: becomes the command line.
@@ -106,7 +119,7 @@ start() {
   # Without the second compiler, code need not collect a profile for it, which takes a third of a command that lasts a few seconds.
   brief='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:C1MaxInlineSize=12 -XX:C1MaxInlineLevel=3'
   # Most checks are short too, but even a tiny history may need a long search. So the second compiler takes only the hottest code, and
-  # does without a profile. That costs a short check a tenth, and a long search gets most of its gain.
+  # does without a profile. A batch of tiny histories consists of code that never gets that hot.
   unprofiled='-XX:+UseSerialGC -XX:C1MaxInlineSize=12 -XX:C1MaxInlineLevel=3 -XX:+UnlockDiagnosticVMOptions
     -XX:-C1ProfileBranches -XX:-C1ProfileCalls -XX:-C1ProfileVirtualCalls -XX:-C1ProfileInlinedCalls -XX:-C1ProfileCheckcasts
     -XX:Tier4InvocationThreshold=1000000 -XX:Tier4MinInvocationThreshold=100000 -XX:Tier4CompileThreshold=1500000 -XX:Tier4BackEdgeThreshold=3000000'
@@ -125,7 +138,9 @@ start() {
       | 'init '* | 'schema '* | 'completion '* | 'classpath '* | 'doctor '*) tuning=$brief ;;
     # Whoever sets a time limit expects a long search, also in a short history.
     'check '*--time-limit* | 'verify '*--time-limit*) ;;
-    'check '* | 'verify '* | 'timing '*) if has_short_inputs "$@"; then tuning=$unprofiled; fi ;;
+    'check '* | 'verify '* | 'timing '*)
+      classify_inputs "$@"
+      case $inputs in batch) tuning=$brief ;; short) tuning=$unprofiled ;; esac ;;
   esac
   case "$* " in
     # The check of a history starts sooner with the smaller archive.

@@ -146,6 +146,10 @@ final class LauncherIT {
         for (String longer : List.of(check + " --time-limit 1h", check + " -", "check a-run")) {
             assertThat(jvmFlags(longer, "ORDEAL_JAVA_OPTS", "")).doesNotContain("C1ProfileCalls");
         }
+        for (int copy = 0; copy < 20; copy++) {
+            Files.write(folder.resolve(copy + ".jsonl"), new byte[1_000]);
+        }
+        assertThat(jvmFlags(check, "ORDEAL_JAVA_OPTS", "")).contains("-XX:TieredStopAtLevel=1");
         Files.write(folder.resolve("long.jsonl"), new byte[10_000_000]);
         assertThat(jvmFlags(check, "ORDEAL_JAVA_OPTS", "")).doesNotContain("C1ProfileCalls");
     }
