@@ -30,7 +30,8 @@ final class CommandLogins {
 
     /// Finds quickly whether one of the places may be in a text.
     static final Pattern HINT =
-            Pattern.compile("[\\s\"']--?[A-Za-z]|^--?[a-z]|addauth|sqlplus|@tcp\\(|ctl\\b|vault");
+            Pattern.compile(
+                    "[\\s\"']--?[A-Za-z]|^--?[a-z]|addauth|sqlplus|@tcp\\(|ctl\\b|vault|-cli\\b|alias");
 
     static final List<Pattern> PLACES =
             Stream.of(
@@ -47,6 +48,25 @@ final class CommandLogins {
                                     + GAP
                                     + ")?([\\w.-]{12,}):(?![^\\s\"'\\\\,\\]])",
                             option("https?|xh", "-a") + GAP + LOGIN,
+                            option("ab", "-[AP]") + GAP + LOGIN,
+                            option("lftp", "-u") + GAP + "[\\w.@-]+," + PASSWORD,
+                            option("nats-server", "--?auth") + NEXT_WORD,
+                            option("consul|nomad", "-token") + NEXT_WORD,
+                            option("rpk", "-X") + GAP + "pass=" + PASSWORD,
+                            // The name of a user may precede the password.
+                            option("(?:redis|valkey|keydb)-cli", "(?:AUTH|auth)")
+                                    + "(?:"
+                                    + GAP
+                                    + "[a-z_-]++(?=[\"',]{0,2} [\"']?(?!\\d>)\\w))?"
+                                    + NEXT_WORD,
+                            option("htpasswd", "-[a-zA-Z]*b[a-zA-Z]*")
+                                    + (GAP + WORD).repeat(2)
+                                    + NEXT_WORD,
+                            option("mc", "alias")
+                                    + GAP
+                                    + "set"
+                                    + (GAP + WORD).repeat(3)
+                                    + NEXT_WORD,
                             WORD_START
                                     + "--?(?!no-|ask-|skip-)(?:[a-z]+-)?(?:password|passwd|pass|storepass|keypass)"
                                     + NEXT_WORD,

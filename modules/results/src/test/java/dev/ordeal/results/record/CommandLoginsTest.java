@@ -26,6 +26,16 @@ final class CommandLoginsTest {
                 "docker exec db redis-cli -p 6379 -a PW ping",
                 "valkey-cli --pass PW ping",
                 "mongosh --host db -u ann -p PW --eval x",
+                "redis-cli -h db AUTH PW",
+                "redis-cli auth ann PW",
+                "redis-cli AUTH PW 2>&1",
+                "ab -n 9 -A ann:PW http://db/",
+                "lftp -u ann,PW db",
+                "nats-server --auth PW",
+                "consul kv get -token PW a",
+                "rpk topic list -X pass=PW",
+                "htpasswd -cb users ann PW",
+                "mc alias set local http://db:9000 minio PW",
                 "mongosh --password PW",
                 "cqlsh db -u ann -p PW",
                 "sshpass -pPW ssh db",
@@ -66,6 +76,8 @@ final class CommandLoginsTest {
                 "psql -U postgres -p 5432 --no-password shop",
                 "curl -u ann:{login} http://db",
                 "date -u +%H:%M",
+                "redis-cli get author",
+                "htpasswd -c users ann",
                 "ls -a data"
             })
     void otherArgumentsStay(String command) {
