@@ -160,7 +160,9 @@ public final class MachineCheck {
         String version = "";
         String failure = "";
         try {
-            version = Commands.run(command, Path.of("."), Duration.ofSeconds(5));
+            // Warnings about config.json come before the version.
+            String output = Commands.run(command, Path.of("."), Duration.ofSeconds(5));
+            version = output.substring(output.lastIndexOf('\n') + 1);
         } catch (IOException e) {
             failure = String.valueOf(e.getMessage()).replaceAll("\\s+", " ");
         }
