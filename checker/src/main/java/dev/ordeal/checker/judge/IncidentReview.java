@@ -12,6 +12,8 @@ import dev.ordeal.checker.history.Incident;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,7 +26,7 @@ import java.util.Set;
 /// |---|---|
 /// | one that may crash nodes | whatever was observed after it began |
 /// | a suspension of Ordeal, or a lost link between hosts | a lock that went wrong after it began, since its lease may have expired; missing progress, if it lasted beyond the load |
-/// | a link that was interrupted for a few seconds | such a lock |
+/// | a link that was interrupted for a few seconds | such a lock; missing progress, if such interruptions add up to 10 s after the load |
 public final class IncidentReview {
     /// The figures of the assumptions that [Judgement][dev.ordeal.checker.Judgement] reads.
     public static final String INCIDENTS = "incidents";
@@ -32,6 +34,9 @@ public final class IncidentReview {
     public static final String SLOWDOWN = "slowdown";
 
     private static final Set<String> LEASED_OPERATIONS = Set.of("acquire", "release");
+
+    /// Interruptions that add up to this explain as much as a lost link, which has been silent for the same time.
+    private static final long LONG_INTERRUPTION_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final History history;
     private final List<Incident> incidents;
@@ -86,14 +91,36 @@ public final class IncidentReview {
                         && evidence.operations().stream()
                                 .map(history::f)
                                 .anyMatch(LEASED_OPERATIONS::contains);
+        boolean mayHaveDelayedProgress =
+                isOfProgress && incident.toNanos() >= history.enteredNanos(RunPhase.HEAL);
         return switch (incident.kind()) {
-            case SUSPENDED, LINK_LOST ->
+            case SUSPENDED, LINK_LOST -> mayHaveLostLease || mayHaveDelayedProgress;
+            case LINK_INTERRUPTED ->
                     mayHaveLostLease
-                            || (isOfProgress
-                                    && incident.toNanos() >= history.enteredNanos(RunPhase.HEAL));
-            case LINK_INTERRUPTED -> mayHaveLostLease;
+                            || (mayHaveDelayedProgress
+                                    && sumInterruptedNanosAfterLoad() >= LONG_INTERRUPTION_NANOS);
             default -> false;
         };
+    }
+
+    /// Returns for how long any link was interrupted after the load. Interruptions that overlap count once.
+    private long sumInterruptedNanosAfterLoad() {
+        List<Incident> interruptions =
+                incidents.stream()
+                        .filter(incident -> incident.kind() == Incident.Kind.LINK_INTERRUPTED)
+                        .sorted(Comparator.comparingLong(Incident::fromNanos))
+                        .toList();
+        long totalNanos = 0;
+        long countedUntilNanos = history.enteredNanos(RunPhase.HEAL);
+        for (Incident interruption : interruptions) {
+            if (interruption.toNanos() > countedUntilNanos) {
+                totalNanos +=
+                        interruption.toNanos()
+                                - Math.max(interruption.fromNanos(), countedUntilNanos);
+                countedUntilNanos = interruption.toNanos();
+            }
+        }
+        return totalNanos;
     }
 
     /// Returns the time from which the record shows the violation. Evidence without any time counts as the earliest, so that it stands.

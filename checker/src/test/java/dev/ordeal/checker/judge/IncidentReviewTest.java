@@ -165,6 +165,26 @@ final class IncidentReviewTest {
         assertThat(judge(Progress.NAME).verdict().label()).isEqualTo(verdict);
     }
 
+    /// The interruptions end at the seconds 13, 20, 27 and so on. Each lasts 6 s, and is reported for two pairs of hosts.
+    @ParameterizedTest
+    @CsvSource({"20, violated", "27, undecided", "41, undecided"})
+    void aLinkThatKeepsFailingAfterTheLoadExplainsLateAnswers(int lastEnd, String verdict) {
+        write(1, 1);
+        enter(10, RunPhase.HEAL);
+        for (int second = 10; second < 46; second++) {
+            if (second <= lastEnd && (second - 13) % 7 == 0) {
+                incident(Kind.LINK_INTERRUPTED, second - 6, second);
+                incident(Kind.LINK_INTERRUPTED, second - 6, second);
+            }
+            failToRead(second);
+        }
+        read(46, 1);
+        write(47, 2);
+        enter(48, RunPhase.END);
+
+        assertThat(judge(Progress.NAME).verdict().label()).isEqualTo(verdict);
+    }
+
     @ParameterizedTest
     @CsvSource({"true, undecided", "false, violated"})
     void aLeaseMayExpireWhileOrdealIsSuspended(boolean wasSuspended, String verdict) {

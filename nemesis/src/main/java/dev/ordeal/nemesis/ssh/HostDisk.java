@@ -40,19 +40,20 @@ final class HostDisk {
                 RemoteHost.talkTo(
                         host.spawnHelper(
                                 0, RemoteHost.NO_NAMESPACES, host.helper(), "files", directory));
-        freeAtStart = ask("free");
-        usedAtStart = ask("usage");
+        freeAtStart = measure("free");
+        usedAtStart = measure("usage");
     }
 
-    private Space ask(String request) throws IOException {
+    /// Sends the helper the request `free` or `usage`.
+    private Space measure(String request) throws IOException {
         String[] numbers = helper.ask(request).split(" ", 2);
         return new Space(Long.parseLong(numbers[0]), Long.parseLong(numbers[1]));
     }
 
     /// Counts the nodes' use from now on, so that Ordeal's own uploads are not taken for theirs. Returns this disk.
-    synchronized HostDisk measureAgain() throws IOException {
-        freeAtStart = ask("free");
-        usedAtStart = ask("usage");
+    synchronized HostDisk resetBaseline() throws IOException {
+        freeAtStart = measure("free");
+        usedAtStart = measure("usage");
         return this;
     }
 
@@ -61,19 +62,19 @@ final class HostDisk {
     }
 
     synchronized String describeRoom() {
-        String room =
+        String freeSpace =
                 "%s MiB are free in %s"
                         .formatted(freeAtStart.bytes >> 20, host.directory().getParent());
         return hasRoom()
-                ? room
+                ? freeSpace
                 : "%s, with %s inodes: free some, or name another directory, as in --hosts %s:/srv/tests"
-                        .formatted(room, freeAtStart.inodes, host.name());
+                        .formatted(freeSpace, freeAtStart.inodes, host.name());
     }
 
     /// Returns the failure if the disk is full, unless the nodes have taken more of its room than all other programs.
     synchronized Optional<Full> findFilledByOthers() throws IOException {
         long askedNanos = System.nanoTime();
-        Space free = ask("free");
+        Space free = measure("free");
         boolean lacksBytes = free.bytes < RESERVE.bytes;
         if (!lacksBytes && free.inodes >= RESERVE.inodes) {
             lastHadRoomNanos = askedNanos;
@@ -81,7 +82,7 @@ final class HostDisk {
             return Optional.empty();
         }
         if (!isFilledByNodes) {
-            Space ofNodes = ask("usage").minus(usedAtStart);
+            Space ofNodes = measure("usage").minus(usedAtStart);
             Space ofOthers = freeAtStart.minus(free).minus(ofNodes);
             isFilledByNodes =
                     lacksBytes

@@ -53,7 +53,7 @@ final class HostWatch implements AutoCloseable {
                 host,
                 host.attempt(
                         "measure its disk",
-                        () -> known == null ? new HostDisk(host) : known.measureAgain()));
+                        () -> known == null ? new HostDisk(host) : known.resetBaseline()));
     }
 
     private void watch() {
@@ -114,9 +114,11 @@ final class HostWatch implements AutoCloseable {
                 .collect(joining(" and "));
     }
 
+    /// An interruption is reported as soon as it is noticed, because the run may end before it does, and again with its whole length.
     private void noteSilence(String hosts, long silenceNanos) {
         long nowNanos = System.nanoTime();
         String subject = "the network between the hosts " + hosts;
+        String interrupted = subject + " was interrupted";
         if (silenceNanos >= LOST_NANOS) {
             incidents.report(
                     Kind.LINK_LOST,
@@ -124,15 +126,11 @@ final class HostWatch implements AutoCloseable {
                     subject
                             + " has stopped carrying the nodes' UDP datagrams, without a fault of Ordeal");
         } else if (silenceNanos >= INTERRUPTED_NANOS) {
-            silentSinceNanos.putIfAbsent(hosts, nowNanos - silenceNanos);
+            if (silentSinceNanos.putIfAbsent(hosts, nowNanos - silenceNanos) == null) {
+                incidents.report(Kind.LINK_INTERRUPTED, nowNanos - silenceNanos, interrupted);
+            }
         } else if (silentSinceNanos.containsKey(hosts)) {
-            long sinceNanos = silentSinceNanos.remove(hosts);
-            incidents.report(
-                    Kind.LINK_INTERRUPTED,
-                    sinceNanos,
-                    "%s failed for %s s"
-                            .formatted(
-                                    subject, Duration.ofNanos(nowNanos - sinceNanos).toSeconds()));
+            incidents.report(Kind.LINK_INTERRUPTED, silentSinceNanos.remove(hosts), interrupted);
         }
     }
 

@@ -377,6 +377,25 @@ final class SshHostIT {
         }
     }
 
+    /// The run may end before the network is back, and before it counts as lost.
+    @Test
+    void anInterruptionIsReportedWhileItLasts(@TempDir Path directory) {
+        String rule = "iptables-legacy %s INPUT -p udp -s 192.168.77.2 -j DROP";
+        try (LiveCluster cluster = start("a,b", specify(2, directory))) {
+            CompletableFuture<Incident> first = new CompletableFuture<>();
+            cluster.onIncident(first::complete);
+            var _ = hosts.runOn("a", rule.formatted("-I"));
+
+            Incident incident = loop.runUntil(first);
+
+            assertThat(incident.kind()).isEqualTo(Incident.Kind.LINK_INTERRUPTED);
+            assertThat(incident.sentence())
+                    .isEqualTo("the network between the hosts a and b was interrupted");
+        } finally {
+            var _ = hosts.runOn("a", rule.formatted("-D"));
+        }
+    }
+
     @ParameterizedTest
     @CsvSource({
         "cat /dev/zero > big,                                is full",
@@ -434,7 +453,11 @@ final class SshHostIT {
     private Incident awaitIncidentAfter(Runnable failure, Path directory) {
         try (LiveCluster cluster = start(ThreeHosts.ALL, specify(3, directory))) {
             CompletableFuture<Incident> incident = new CompletableFuture<>();
-            cluster.onIncident(incident::complete);
+            cluster.onIncident(reported -> {
+                if (reported.kind().endsRun()) {
+                    incident.complete(reported);
+                }
+            });
             cluster.onNodeFailure(
                     node -> incident.completeExceptionally(new AssertionError(node.sentence())));
             loop.runUntil(cluster.strike(isolateN2()));
