@@ -183,7 +183,9 @@ final class Description {
         tls = TlsSection.read(all, here);
         tls.requireAmong(all, portNames());
 
-        load = new LoadDescription(all, commands, clientServices(), portNames(), needsClient);
+        load =
+                new LoadDescription(
+                        all, commands, clientServices(), listPortsOfClientCommand(), needsClient);
         Optional<Section> log = all.section("log");
         logRules = log.map(Description::logRules).orElse(LogRules.USUAL);
         transferLines = log.map(Description::transferLines).orElse(List.of());
@@ -224,6 +226,15 @@ final class Description {
         failoverKeys = FailoverKeys.read(all, promises);
         checkFormation();
         all.nothingElse();
+    }
+
+    /// Returns the ports that placeholders in `client` may name: those of the first service that takes clients.
+    private List<String> listPortsOfClientCommand() {
+        return services.stream()
+                .map(service -> service.ports().stream().map(Port::name).toList())
+                .filter(ports -> ports.contains(TestedSystem.CLIENT))
+                .findFirst()
+                .orElseGet(this::portNames);
     }
 
     private List<String> portNames() {

@@ -39,6 +39,24 @@ final class LoadDescriptionTest {
     }
 
     @Test
+    void aPortOfAnotherServiceIsRefused() throws IOException {
+        String description =
+                """
+                name: store
+                services:
+                  db: {start: [db], ports: {sql: 5432}}
+                  api: {start: [api], ports: {client: 8000, admin: 9000}}
+                claims: {register: linearizable}
+                client: [client, "{address:admin}", "{address:sql}"]
+                """;
+        Path file = Files.writeString(folder.resolve("ordeal.yaml"), description);
+
+        assertThatThrownBy(() -> Description.readForOtherClient(file))
+                .hasMessageContaining("client: there is no placeholder {address:sql}")
+                .hasMessageNotContaining("no placeholder {address:admin}");
+    }
+
+    @Test
     void anUnknownPlaceholderOrSettingIsRefused() {
         assertThatThrownBy(() -> fillClientCommand("client, '{adress:client}'"))
                 .hasMessageContainingAll("client", "{adress:client}");
