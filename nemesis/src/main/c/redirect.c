@@ -8,6 +8,7 @@
 #include <linux/filter.h>
 #include <linux/mount.h>
 #include <linux/poll.h>
+#include <linux/prctl.h>
 #include <linux/sched.h>
 #include <linux/seccomp.h>
 #include <linux/uio.h>
@@ -61,7 +62,9 @@ static long install_filter(void) {
   return listener == -EINVAL ? sys(seccomp, SECCOMP_SET_MODE_FILTER, flags, &filter) : listener;
 }
 
+// The program ends with this helper, which is the only process that Ordeal's watchdog knows.
 static void become_program(char **command) {
+  sys(prctl, PR_SET_PDEATHSIG, SIGKILL);
   long result = checked("installing a seccomp filter", install_filter()) < 0 ? 0 : search_and_execute(command);
   checked(format("starting %s", command[0]), result);
   print(2, format("%s\n", failure));
@@ -70,12 +73,23 @@ static void become_program(char **command) {
 
 // --- The calls ---
 
+// Returns the port of a node for which this port on the loopback stands, or 0 if it is none of those.
+static long find_advertised_port(const char *lines, long local_port) {
+  const char *suffix = format(" 127.0.0.1:%d\n", local_port), *line_end = after(lines, suffix);
+  if (!line_end) return 0;
+  const char *digits = line_end - strlen(suffix);
+  while (digits[-1] != ':') digits--;
+  return number(digits);
+}
+
 // Returns the port on the loopback that stands for this port of a node. The file is read each time, because nodes may join.
 static long find_local_port(const unsigned char *ip, long port) {
   static char lines[1 << 16] = "\n";
   read_file(address_file, lines + 1, sizeof lines - 1);
   const char *host = format("\n%d.%d.%d.%d:", (long)ip[0], (long)ip[1], (long)ip[2], (long)ip[3]);
   const char *local = after(lines, format("%s%d 127.0.0.1:", host, port));
+  // In the client's command, a placeholder gives a port's number on the loopback, which the program may combine with a node's name.
+  if (!local) local = after(lines, format("%s%d 127.0.0.1:", host, find_advertised_port(lines, port)));
   if (local) return number(local);
   return after(lines, host) ? CLOSED_PORT : NOT_A_NODE;
 }

@@ -13,13 +13,13 @@ import dev.ordeal.nemesis.system.RunsCommands;
 import dev.ordeal.nemesis.system.SelfContained;
 import dev.ordeal.nemesis.system.Shell;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -27,14 +27,17 @@ import java.util.Set;
 /// Every client gets the [AddressMap]. Where this machine allows it, a client program runs under the helper, which applies that map to
 /// its connections; see `redirect.c`. Thread-safe.
 final class ClientNetwork {
+    private static final Set<String> PROXY_VARIABLES =
+            Set.of("http_proxy", "https_proxy", "all_proxy", "grpc_proxy");
+
     private final ClusterSpec spec;
     private final AddressMap map;
 
     /// What a client program sees as `/etc/hosts`.
     private final Path hostsFile;
 
-    /// The lines of that file that name nodes.
-    private final Set<String> nodeNames = new LinkedHashSet<>();
+    /// The names of each node, by its IP address.
+    private final Map<String, List<String>> namesByIp = new LinkedHashMap<>();
 
     ClientNetwork(ClusterSpec spec) {
         this.spec = spec;
@@ -46,11 +49,11 @@ final class ClientNetwork {
     ///
     /// @param names those by which the other nodes know it
     /// @param routes its own address for each of its ports on this machine
-    synchronized void add(String ip, List<String> names, Map<Address, Address> routes) {
-        if (!nodeNames.add(ip + " " + String.join(" ", names) + "\n")) {
+    synchronized void addNode(String ip, List<String> names, Map<Address, Address> routes) {
+        if (namesByIp.putIfAbsent(ip, names) != null) {
             return;
         }
-        if (nodeNames.size() == 1 && hasUsersClientInThisJvm()) {
+        if (namesByIp.size() == 1 && hasUsersClientInThisJvm()) {
             spec.notes()
                     .accept(
                             "clients in this JVM reach an address that a node advertises only through Placement.findReachable");
@@ -75,17 +78,20 @@ final class ClientNetwork {
 
     /// The nodes come first, because the user's own file may have the same names.
     private Path writeHostsFile() throws IOException {
-        Files.writeString(hostsFile, String.join("", nodeNames), StandardCharsets.UTF_8);
+        List<String> lines = new ArrayList<>();
+        namesByIp.forEach((ip, names) -> lines.add(ip + " " + String.join(" ", names)));
+        Files.write(hostsFile, lines);
         return Files.write(hostsFile, Files.readAllBytes(Path.of("/etc/hosts")), APPEND);
     }
 
     /// Returns how a client program is started, and says in a note whether it reaches the advertised addresses by itself.
     synchronized Shell.Job adapt(Shell.Job program) {
-        if (nodeNames.isEmpty()) {
+        if (namesByIp.isEmpty()) {
             return program;
         }
         Map<String, String> variables = new HashMap<>(program.environment());
         variables.put(AddressMap.VARIABLE, map.file().toString());
+        exemptNodesFromProxy(variables);
         List<String> command = new ArrayList<>();
         try {
             command.addAll(prepareHelper());
@@ -99,6 +105,33 @@ final class ClientNetwork {
         }
         command.addAll(program.command());
         return new Shell.Job(command, variables, program.directory());
+    }
+
+    /// Adds the nodes to `no_proxy` and `NO_PROXY` if the user has a proxy, which would dial their addresses on the user's network.
+    /// Programs differ in which of the two they prefer, so one that was not set starts from the value of the other.
+    private void exemptNodesFromProxy(Map<String, String> variables) {
+        if (variables.keySet().stream()
+                .noneMatch(name -> PROXY_VARIABLES.contains(name.toLowerCase(Locale.ROOT)))) {
+            return;
+        }
+        String lowerCase = variables.getOrDefault("no_proxy", "");
+        String upperCase = variables.getOrDefault("NO_PROXY", "");
+        variables.put("no_proxy", appendNodes(lowerCase.isBlank() ? upperCase : lowerCase));
+        variables.put("NO_PROXY", appendNodes(upperCase.isBlank() ? lowerCase : upperCase));
+    }
+
+    /// A `*` exempts all hosts, but only if it stands alone.
+    private String appendNodes(String exemptHosts) {
+        if (exemptHosts.equals("*")) {
+            return exemptHosts;
+        }
+        List<String> hosts = new ArrayList<>();
+        if (!exemptHosts.isBlank()) {
+            hosts.add(exemptHosts);
+        }
+        hosts.addAll(namesByIp.keySet());
+        namesByIp.values().forEach(hosts::addAll);
+        return String.join(",", hosts);
     }
 
     /// Returns the words that run a command under the helper, after trying them once.

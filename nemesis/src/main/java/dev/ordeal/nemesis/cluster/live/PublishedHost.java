@@ -132,7 +132,7 @@ public abstract class PublishedHost<T> implements NodeHost {
     protected final void mapForClients(NodeId node, String ip) {
         List<String> names =
                 Stream.concat(Stream.of(node.name()), services.alias(node).stream()).toList();
-        clientNetwork.add(ip, names, findClientRoutes(node));
+        clientNetwork.addNode(ip, names, findClientRoutes(node));
     }
 
     @Override

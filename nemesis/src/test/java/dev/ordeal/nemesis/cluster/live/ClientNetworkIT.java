@@ -30,6 +30,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// A server on the loopback stands for the port 8000 of the node n1. The node's address is on the loopback too, so that a connection
 /// which is not redirected does not leave this machine.
@@ -68,7 +70,7 @@ final class ClientNetworkIT {
         server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress());
         Thread.startVirtualThread(this::greetClients);
         network = new ClientNetwork(new ClusterSpec(1, nodes, new Unused()));
-        network.add(NODE_IP, List.of("n1", "db"), Map.of(local(), new Address(NODE_IP, 8000)));
+        network.addNode(NODE_IP, List.of("n1", "db"), Map.of(local(), new Address(NODE_IP, 8000)));
     }
 
     private Address local() {
@@ -90,13 +92,17 @@ final class ClientNetworkIT {
         server.close();
     }
 
-    private Shell.Exit runClient(String... command) throws IOException {
+    private Shell.Job redirect(String... command) {
         assumePrograms(command[0]);
         Shell.Job job = network.adapt(new Shell.Job(List.of(command), Map.of(), nodes));
         assumeTrue(
                 job.command().size() > command.length,
                 "connections cannot be redirected here: allow user namespaces");
-        return LocalShell.PLAIN.run(job, Duration.ofMinutes(1));
+        return job;
+    }
+
+    private Shell.Exit runClient(String... command) throws IOException {
+        return LocalShell.PLAIN.run(redirect(command), Duration.ofMinutes(1));
     }
 
     @Test
@@ -107,6 +113,59 @@ final class ClientNetworkIT {
 
         assertThat(runClient("bash", "-c", script))
                 .isEqualTo(new Shell.Exit(7, "here\n".repeat(4), ""));
+    }
+
+    /// `{id}:{client}` gives such an address, and so does a list of names with one `{client}` for all.
+    @Test
+    void aNameWithAPortOfTheLoopbackLeadsToTheNodeOfThatName() throws IOException {
+        try (ServerSocket second = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+            Address door = new Address("127.0.0.1", second.getLocalPort());
+            network.addNode(
+                    "127.77.0.2", List.of("n2"), Map.of(door, new Address("127.77.0.2", 8000)));
+            String script =
+                    "for port in %s %s; do read -t 30 line < /dev/tcp/n1/$port; echo $line; done"
+                            .formatted(server.getLocalPort(), door.port());
+
+            assertThat(runClient("bash", "-c", script))
+                    .isEqualTo(new Shell.Exit(0, "here\nhere\n", ""));
+        }
+    }
+
+    /// The watchdog of a killed Ordeal knows only the helper.
+    @Test
+    void theProgramEndsWhenItsHelperIsKilled() throws Exception {
+        Shell.Job job = redirect("bash", "-c", "echo $$; exec sleep 600");
+        Process helper = new ProcessBuilder(job.command()).start();
+        long pid = Long.parseLong(helper.inputReader(UTF_8).readLine());
+        ProcessHandle program = ProcessHandle.of(pid).orElseThrow();
+        try {
+            helper.destroyForcibly();
+
+            assertThat(program.onExit()).succeedsWithin(Duration.ofMinutes(1));
+        } finally {
+            program.destroyForcibly();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    http_proxy  | no_proxy | localhost | localhost,127.77.0.1,n1,db
+                    HTTPS_PROXY | NO_PROXY | .example  | .example,127.77.0.1,n1,db
+                    all_proxy   | EDITOR   | vi        | 127.77.0.1,n1,db
+                    http_proxy  | no_proxy | *         | *
+                    HOMEPAGE    | EDITOR   | vi        |
+                    """)
+    void aProxyOfTheUserIsNotAskedForANode(
+            String proxy, String other, String value, String exemptHosts) {
+        Map<String, String> variables = Map.of(proxy, "http://127.0.0.1:3128", other, value);
+
+        Shell.Job job = network.adapt(new Shell.Job(List.of("true"), variables, nodes));
+
+        assertThat(job.environment().get("no_proxy")).isEqualTo(exemptHosts);
+        assertThat(job.environment().get("NO_PROXY")).isEqualTo(exemptHosts);
     }
 
     /// Java connects through an IPv6 socket, and here from a thread that is not the first.
