@@ -50,8 +50,9 @@ final class MongoDbExampleIT {
                 .containsPattern("VALID: .*not tested whether .*got their answers from other nodes")
                 .doesNotContain("✓ a deposed leader")
                 .endsWith("exit code 0");
+        // A write that was rolled back is reported as a stale read if its key had a value before.
         assertThat(run(description.replace("[majority, \"1\"]", "[\"1\"]"), cluster, variables))
-                .contains("VIOLATED: ", "lost write")
+                .containsPattern("VIOLATED: .*(lost write|stale read)")
                 .endsWith("exit code 1");
     }
 
