@@ -127,10 +127,9 @@ final class RelayedRun implements AutoCloseable {
         return text.toString();
     }
 
+    /// Only the failure of a node has the field `excuse`.
     boolean hasUnexcusedFailure() throws IOException {
-        return readHistories()
-                .lines()
-                .anyMatch(line -> line.contains("\"f\":\"node\"") && !line.contains("\"excuse"));
+        return readHistories().contains("\"excuse\":\"\"");
     }
 
     /// The kinds of the incidents in all records.
