@@ -93,7 +93,7 @@ classify_inputs() {
   inputs=short
   if [ $# -eq 1 ] && [ -f "$1" ]; then return; fi
   count=$(find -L "$@" -type f 2> /dev/null | wc -l)
-  if [ "$count" -ge 20 ] && [ "$count" -le 500 ] && are_smaller_than 32 "$@"; then inputs=batch; fi
+  if [ "$count" -ge 20 ] && [ "$count" -le 500 ] && are_smaller_than 32 "$@"; then inputs='batch'; fi
 }
 
 # are_smaller_than KB PATH…: whether there are only regular files of less than this size.
