@@ -78,8 +78,7 @@ final class Cores {
             }
             budget.release();
             // The bounds of a counter prove what can be left out. The search would only confirm
-            // that the
-            // rest is necessary, by counting up through all subsets of the additions.
+            // that the rest is necessary, by counting up through all subsets of the additions.
             boolean isCounter = model instanceof Counter;
             long maxSteps = hasHints(model) ? MAX_STEPS : MAX_STEPS_WITHOUT_HINTS;
             boolean isShallow = isCounter || some.length < proof.length;

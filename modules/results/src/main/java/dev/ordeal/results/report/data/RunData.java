@@ -233,12 +233,12 @@ public final class RunData {
         return messages;
     }
 
-    /// Empty if only a history was judged, and nothing is known about its run.
     /// Says where a reader finds the evidence that a report leaves out. A history without a run has no folder.
     public String locateFullVerdict() {
         return facts == null ? PRINTED_VERDICT : "verdict.json";
     }
 
+    /// Empty if only a history was judged, and nothing is known about its run.
     public Optional<RunFacts> facts() {
         return Optional.ofNullable(facts);
     }
