@@ -128,14 +128,9 @@ public final class RequestLanes {
         this.trail = trail;
         this.damage = trail.damage();
         this.lanes = lanes;
-        opening =
-                trail.proof()
-                        .flatMap(proof -> proof.findOpening(trail.listAllCalls()))
-                        .orElse(null);
-        closing =
-                trail.proof()
-                        .flatMap(proof -> proof.findClosing(trail.listAllCalls()))
-                        .orElse(null);
+        List<ServiceCall> allCalls = trail.listAllCalls();
+        opening = trail.proof().flatMap(proof -> proof.findOpening(allCalls)).orElse(null);
+        closing = trail.proof().flatMap(proof -> proof.findClosing(allCalls)).orElse(null);
         holds =
                 Hold.among(
                         lanes.stream().flatMap(lane -> lane.calls().stream()).toList(),

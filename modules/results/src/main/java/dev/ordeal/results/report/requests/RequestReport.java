@@ -31,8 +31,7 @@ public final class RequestReport {
         return !run.nodesOrLogged().isEmpty()
                 || (!run.isApplication()
                         && (lanes == null
-                                || run.nodeNames().stream()
-                                        .allMatch(node -> node.matches("n\\d+"))));
+                                || run.nodeNames().stream().allMatch(ServiceCalls::isReplica)));
     }
 
     /// What each of two overlapping requests read that the other one wrote.
