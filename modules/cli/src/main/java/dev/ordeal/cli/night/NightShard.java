@@ -15,7 +15,6 @@ import dev.ordeal.workloads.campaign.ShardedCampaign;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,7 +41,7 @@ record NightShard(Night night, SortedMap<String, JsonNode> searches) {
     static NightShard of(Night night, Path nightDirectory) throws IOException {
         SortedMap<String, JsonNode> searches = new TreeMap<>();
         Path directory = nightDirectory.resolve(SEARCHES);
-        for (Path file : Files.isDirectory(directory) ? Folders.list(directory) : List.<Path>of()) {
+        for (Path file : Folders.listIfDirectory(directory)) {
             searches.put(
                     file.getFileName().toString(),
                     StoredJson.read(file, JsonNode.class, "is damaged"));

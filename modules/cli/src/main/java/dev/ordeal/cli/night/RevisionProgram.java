@@ -141,7 +141,7 @@ record RevisionProgram(
 
     private int violated(Path records) throws IOException {
         Path runs = records.resolve("runs");
-        List<Path> all = Files.isDirectory(runs) ? Folders.list(runs) : List.of();
+        List<Path> all = Folders.listIfDirectory(runs);
         return (int) all.stream().filter(RunPath::isRun).filter(this::shows).count();
     }
 

@@ -168,7 +168,7 @@ public final class PluginsOption {
     }
 
     private static List<Path> jarsIn(Path path) throws IOException {
-        List<Path> files = Files.isDirectory(path) ? Folders.list(path) : List.of();
+        List<Path> files = Folders.listIfDirectory(path);
         return files.stream().filter(file -> file.toString().endsWith(".jar")).sorted().toList();
     }
 

@@ -41,7 +41,7 @@ public final class RunPath implements ITypeConverter<Path> {
     }
 
     private static List<Path> runs(Path folder, String part) throws IOException {
-        List<Path> all = Files.isDirectory(folder) ? Folders.list(folder) : List.of();
+        List<Path> all = Folders.listIfDirectory(folder);
         Stream<Path> runs = all.stream().filter(it -> isRun(it) && !Files.isSymbolicLink(it));
         return runs.filter(it -> it.getFileName().toString().contains(part)).toList();
     }

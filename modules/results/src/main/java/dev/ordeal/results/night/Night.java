@@ -7,7 +7,6 @@ import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.StoredJson;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Collections;
@@ -353,7 +352,7 @@ public record Night(
     static List<String> listNames(Path results) {
         Path nights = results.resolve("nights");
         try {
-            List<Path> folders = Files.isDirectory(nights) ? Folders.list(nights) : List.of();
+            List<Path> folders = Folders.listIfDirectory(nights);
             return folders.stream()
                     .map(folder -> folder.getFileName().toString())
                     .sorted(ORDER.reversed())

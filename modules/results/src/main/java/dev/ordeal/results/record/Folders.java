@@ -66,6 +66,11 @@ public final class Folders {
         }
     }
 
+    /// The same, but nothing if the path is no directory.
+    public static List<Path> listIfDirectory(Path path) throws IOException {
+        return Files.isDirectory(path) ? list(path) : List.of();
+    }
+
     /// Moves a folder or a file, if it exists, also to another disk. What is there stays, unless it has the same name.
     public static void move(Path from, Path to) throws IOException {
         if (!Files.exists(from)) {

@@ -22,7 +22,7 @@ public record NumberedPaths(Path parent, String name, String extension) {
         Pattern numbered =
                 Pattern.compile(
                         Pattern.quote(name) + "(?:-(\\d{1,6}))?" + Pattern.quote(extension));
-        List<Path> paths = Files.isDirectory(parent) ? Folders.list(parent) : List.of();
+        List<Path> paths = Folders.listIfDirectory(parent);
         return paths.stream()
                 .map(path -> numbered.matcher(path.getFileName().toString()))
                 .filter(Matcher::matches)

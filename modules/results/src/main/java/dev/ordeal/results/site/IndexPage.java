@@ -95,7 +95,7 @@ record IndexPage(Path results) {
     /// The latest first.
     private List<ListedSearch> searches() throws IOException {
         Path searches = results.resolve("searches");
-        List<Path> directories = Files.isDirectory(searches) ? Folders.list(searches) : List.of();
+        List<Path> directories = Folders.listIfDirectory(searches);
         return directories.stream()
                 .map(directory ->
                         Map.entry(directory, SearchPage.file(directory).toFile().lastModified()))

@@ -73,7 +73,7 @@ record NightPages(Path results) {
     private NavigableMap<String, Long> readableNights(
             Map<String, Source> cached, List<String> notes) throws IOException {
         Path directory = results.resolve("nights");
-        List<Path> folders = Files.isDirectory(directory) ? Folders.list(directory) : List.of();
+        List<Path> folders = Folders.listIfDirectory(directory);
         NavigableMap<String, Long> nights = new TreeMap<>(Night.ORDER);
         for (Path folder : folders) {
             String name = folder.getFileName().toString();

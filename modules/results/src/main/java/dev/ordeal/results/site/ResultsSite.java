@@ -134,8 +134,7 @@ public record ResultsSite(Path results) {
     }
 
     private List<Path> listFolders(String name) throws IOException {
-        Path parent = results.resolve(name);
-        return Files.isDirectory(parent) ? Folders.list(parent) : List.of();
+        return Folders.listIfDirectory(results.resolve(name));
     }
 
     private void write(List<Run> runs) throws IOException {

@@ -23,10 +23,10 @@ final class SiteFingerprint {
     /// time of its directory is enough, because that changes if a file in it is added, replaced or deleted.
     static byte[] compute(Path results) throws IOException {
         List<Path> files = new ArrayList<>(TOP_FILES.stream().map(results::resolve).toList());
-        files.addAll(listIfDirectory(results.resolve("runs")));
+        files.addAll(Folders.listIfDirectory(results.resolve("runs")));
         for (String kind : List.of("nights", "searches")) {
-            for (Path directory : listIfDirectory(results.resolve(kind))) {
-                files.addAll(listIfDirectory(directory));
+            for (Path directory : Folders.listIfDirectory(results.resolve(kind))) {
+                files.addAll(Folders.listIfDirectory(directory));
             }
         }
         StringBuilder text = new StringBuilder(OrdealBuild.CURRENT.toString());
@@ -42,9 +42,5 @@ final class SiteFingerprint {
             }
         }
         return HtmlPage.sha256(text.toString());
-    }
-
-    private static List<Path> listIfDirectory(Path directory) throws IOException {
-        return Files.isDirectory(directory) ? Folders.list(directory) : List.of();
     }
 }
