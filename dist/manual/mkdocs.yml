@@ -102,6 +102,7 @@ nav:
           - docs/reference/secrets.md
       - Understanding results:
           - docs/reference/verdicts.md
+          - docs/reference/valid-rules.md
           - docs/reference/reports.md
           - docs/reference/debugging.md
           - docs/reference/excuses.md

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 ///
 /// @param sentence what it means for this run
 public record Bound(Kind kind, String sentence) implements Serializable {
-    /// All kinds of bounds. `docs/reference/valid.md` lists them, and stored verdicts have their [ids][#id].
+    /// All kinds of bounds. `docs/reference/valid-rules.md` lists them, and stored verdicts have their [ids][#id].
     public enum Kind {
         /// The requested faults would test a mistake, but this system gives it no opportunity.
         UNTESTED_MISTAKE,

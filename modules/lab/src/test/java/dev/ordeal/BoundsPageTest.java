@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// `valid.md` promises that a valid verdict has no other reservations than those in its table.
+/// `valid-rules.md` promises that a valid verdict has no other reservations than those in its table.
 final class BoundsPageTest {
     @Test
     void tableListsEachKindOfBoundAndNoOther() throws IOException {
-        Path page = Path.of(System.getProperty("ordeal.home"), "docs/reference/valid.md");
+        Path page = Path.of(System.getProperty("ordeal.home"), "docs/reference/valid-rules.md");
 
         List<String> listed =
                 Files.readAllLines(page).stream()

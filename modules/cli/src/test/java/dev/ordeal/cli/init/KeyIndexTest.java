@@ -38,7 +38,7 @@ final class KeyIndexTest {
             Map.ofEntries(
                     entry("ssh", "hosts.md#programs"),
                     entry("attach", "attach.md#a-system-that-is-already-running"),
-                    entry("availability", "valid.md#availability-during-faults"),
+                    entry("availability", "valid-rules.md#availability-during-faults"),
                     entry(
                             "checks",
                             "../applications/checks-without-code.md ../applications/checks-without-code.md#where-the-rows-come-from ../applications/checks-without-code.md#checks-that-cannot-fail ../applications/checks-without-code.md#late-work"),
@@ -49,7 +49,7 @@ final class KeyIndexTest {
                     entry("claims", "running.md#workloads"),
                     entry("database", "../applications/checks-without-code.md#the-database"),
                     entry("docker", "nodes.md#services"),
-                    entry("failover", "valid.md#systems-without-a-failover"),
+                    entry("failover", "valid-rules.md#systems-without-a-failover"),
                     entry("faults", "your-faults.md your-faults.md#steps"),
                     entry(
                             "http",
