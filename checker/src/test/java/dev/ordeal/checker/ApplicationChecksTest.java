@@ -13,6 +13,9 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Responses;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.history.StrikeEffect;
+import dev.ordeal.checker.history.StrikeEffects;
+import dev.ordeal.checker.migration.EffectsMigration;
 import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.checker.nodes.TestCommands;
 import dev.ordeal.checker.progress.OperationProgress;
@@ -111,7 +114,13 @@ final class ApplicationChecksTest {
         ok("order", "k1");
         NemesisEvent.FaultRef fault = new NemesisEvent.FaultRef(1, kind, kind, variant, "");
         log.nemesis(
-                new NemesisEvent.FaultInjected(++now, fault, List.of("web"), List.of(), List.of()));
+                new NemesisEvent.FaultInjected(
+                        ++now,
+                        fault,
+                        EffectsMigration.findEffects(fault.kind(), fault.variant(), false),
+                        List.of("web"),
+                        List.of(),
+                        List.of()));
         fails("order", "timeout", 1);
         enter(RunPhase.HEAL);
         ok("order", "k2");
@@ -129,7 +138,13 @@ final class ApplicationChecksTest {
     void aVanishedConnectionIsNotBlamedIfTheOperationHasWorkedSince() {
         NemesisEvent.FaultRef fault = new NemesisEvent.FaultRef(1, "tcp", "tcp", "forget", "");
         log.nemesis(
-                new NemesisEvent.FaultInjected(++now, fault, List.of("web"), List.of(), List.of()));
+                new NemesisEvent.FaultInjected(
+                        ++now,
+                        fault,
+                        EffectsMigration.findEffects(fault.kind(), fault.variant(), false),
+                        List.of("web"),
+                        List.of(),
+                        List.of()));
         ok("order", "k1");
         fails("order", "HTTP 500", 1);
         enter(RunPhase.HEAL);
@@ -304,7 +319,13 @@ final class ApplicationChecksTest {
         }
         fails("get", "HTTP 503", failedOtherwise);
         log.nemesis(
-                new NemesisEvent.FaultInjected(++now, kill, List.of("api"), List.of(), List.of()));
+                new NemesisEvent.FaultInjected(
+                        ++now,
+                        kill,
+                        StrikeEffects.of(StrikeEffect.KILLS),
+                        List.of("api"),
+                        List.of(),
+                        List.of()));
         fails("get", "HTTP 503", failedInFault);
         log.nemesis(new NemesisEvent.FaultLifted(++now, kill, List.of("api")));
         log.nemesis(new NemesisEvent.LoadEnded(++now, now, now, 300, skipped, "on time"));
@@ -321,7 +342,13 @@ final class ApplicationChecksTest {
             ok("get", "k1");
         }
         log.nemesis(
-                new NemesisEvent.FaultInjected(++now, kill, List.of("api"), List.of(), List.of()));
+                new NemesisEvent.FaultInjected(
+                        ++now,
+                        kill,
+                        StrikeEffects.of(StrikeEffect.KILLS),
+                        List.of("api"),
+                        List.of(),
+                        List.of()));
         log.nemesis(new NemesisEvent.FaultLifted(++now, kill, List.of("api")));
         // Without the first of them, there are no more than nine failures for each answer.
         fails("get", "HTTP 503", 55);
@@ -353,7 +380,13 @@ final class ApplicationChecksTest {
         }
         fails("work", "HTTP 503", 10);
         log.nemesis(
-                new NemesisEvent.FaultInjected(++now, kill, List.of("api"), List.of(), List.of()));
+                new NemesisEvent.FaultInjected(
+                        ++now,
+                        kill,
+                        StrikeEffects.of(StrikeEffect.KILLS),
+                        List.of("api"),
+                        List.of(),
+                        List.of()));
         log.nemesis(new NemesisEvent.FaultLifted(++now, kill, List.of("api")));
         fails("work", "HTTP 503", 100);
         enter(RunPhase.HEAL);

@@ -40,6 +40,7 @@ public final class NemesisCodec {
     private static final String NODE = "node";
     private static final String VARIANT = "variant";
     private static final String TRIGGER = "trigger";
+    private static final String EFFECTS = "effects";
     private static final String FOR_PROBE = "forProbe";
     private static final String SITE = "site";
     private static final String ALIAS = "alias";
@@ -135,7 +136,9 @@ public final class NemesisCodec {
         return switch (fields.text(PHASE)) {
             case "strike" -> {
                 List<Direction> cut = fields.directions("cut");
-                yield new FaultInjected(time, fault, nodes, cut, fields.directions("links"));
+                StrikeEffects effects = StrikeEffects.parse(fields.texts(EFFECTS));
+                yield new FaultInjected(
+                        time, fault, effects, nodes, cut, fields.directions("links"));
             }
             case "probe" -> new FaultProbed(time, fault, fields.is("effective"), evidence);
             case "heal" -> new FaultLifted(time, fault, nodes);
@@ -169,7 +172,8 @@ public final class NemesisCodec {
     public static Map<String, @Nullable Object> value(NemesisEvent event) {
         return switch (event) {
             case FaultInjected it -> {
-                Map<String, @Nullable Object> value = stage(it.fault(), "strike");
+                Map<String, @Nullable Object> value =
+                        stage(it.fault(), "strike", EFFECTS, it.effects().words());
                 if (!it.cut().isEmpty()) {
                     value.put("cut", pairs(it.cut()));
                 }

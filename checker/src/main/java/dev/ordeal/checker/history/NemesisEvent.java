@@ -59,11 +59,12 @@ public sealed interface NemesisEvent {
     /// A fault was injected and is in force.
     ///
     /// @param nodes the nodes that it hits by name
-    /// @param cut directions that are blocked
+    /// @param cut directions that are blocked. The steps of a user's fault list none, and name the nodes that they cut off instead
     /// @param impaired directions that work badly
     record FaultInjected(
             long timeNanos,
             FaultRef fault,
+            StrikeEffects effects,
             List<String> nodes,
             List<Direction> cut,
             List<Direction> impaired)

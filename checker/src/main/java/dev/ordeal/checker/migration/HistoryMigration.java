@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// | 4 | `http.missingCursor` |
 /// | 5 | the event `goal`. Nothing can supply it, so an older record keeps its stored finding of `assumptions` |
 /// | 6 | the answers `NOT_NEEDED` of a goal are `TO_OWN_REQUESTS` |
+/// | 8 | `effects` of a strike, which [EffectsMigration] supplies |
 public final class HistoryMigration {
     private static final Pattern TRIGGER =
             Pattern.compile(" ((soon after|after|before) (disk call \\d+ since )?\".*)");
@@ -35,6 +36,12 @@ public final class HistoryMigration {
                 && !value.containsKey("variant")
                 && value.get("fault") instanceof String words) {
             addVariantAndTrigger(f, words, value);
+        }
+        if ("strike".equals(value.get("phase")) && !value.containsKey("effects")) {
+            String variant = value.get("variant") instanceof String text ? text : "";
+            value.put(
+                    "effects",
+                    EffectsMigration.findEffects(f, variant, value.containsKey("cut")).words());
         }
         if (f.equals("goal")) {
             value.replace("answers", "NOT_NEEDED", "TO_OWN_REQUESTS");
@@ -83,7 +90,12 @@ public final class HistoryMigration {
     public static JsonNode removeUnrecordedKeys(JsonNode replayed, JsonNode recorded) {
         if (replayed.path("process").asText().equals("nemesis")) {
             removeMissing(
-                    replayed.path("value"), recorded.path("value"), "variant", "trigger", "site");
+                    replayed.path("value"),
+                    recorded.path("value"),
+                    "variant",
+                    "trigger",
+                    "site",
+                    "effects");
         }
         removeMissing(replayed, recorded, "http", "errorKind");
         removeMissing(replayed.path("http"), recorded.path("http"), "missingCursor");

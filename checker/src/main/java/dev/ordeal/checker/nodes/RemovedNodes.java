@@ -1,5 +1,20 @@
 package dev.ordeal.checker.nodes;
 
+import static dev.ordeal.checker.history.StrikeEffect.CHANGES_MEMBERS;
+import static dev.ordeal.checker.history.StrikeEffect.CUTS_LINKS;
+import static dev.ordeal.checker.history.StrikeEffect.DELAYS_MESSAGES;
+import static dev.ordeal.checker.history.StrikeEffect.DISTURBS_MESSAGES;
+import static dev.ordeal.checker.history.StrikeEffect.DROPS_CONNECTIONS;
+import static dev.ordeal.checker.history.StrikeEffect.ERASES_DATA;
+import static dev.ordeal.checker.history.StrikeEffect.HOLDS_MESSAGE;
+import static dev.ordeal.checker.history.StrikeEffect.KILLS;
+import static dev.ordeal.checker.history.StrikeEffect.LOSES_MESSAGES;
+import static dev.ordeal.checker.history.StrikeEffect.PAUSES;
+import static dev.ordeal.checker.history.StrikeEffect.SHIFTS_CLOCK;
+import static dev.ordeal.checker.history.StrikeEffect.STALLS_THREAD;
+import static dev.ordeal.checker.history.StrikeEffect.TRANSFERS_LEADERSHIP;
+import static dev.ordeal.checker.history.StrikeEffect.VARIES;
+
 import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.Evidence;
@@ -14,6 +29,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.reach.StrikeRecord;
 import java.util.ArrayList;
@@ -37,14 +53,6 @@ public final class RemovedNodes {
     public static final String NAME = "removed nodes";
 
     private static final String RULE = "only a voter becomes the leader";
-
-    /// The faults that never explain why a node does not know that its removal is committed. `replacement` restarts the node, but with
-    /// an empty log, with which it cannot win an election.
-    private static final Set<String> NO_EXCUSE = Set.of("clock", "membership", "replacement");
-
-    /// The faults that only keep messages from a node. Any other may restart it, such as a user's own.
-    private static final Set<String> DELAYING =
-            Set.of("partition", "network", "tcp", "pause", "gc-pause", "starve", "hold");
 
     /// A list without the node's vote, and a write that shows that it was committed.
     ///
@@ -159,14 +167,34 @@ public final class RemovedNodes {
 
     /// Whether a strike may have restarted the node, or kept from it the write that was acknowledged at `toldNanos`.
     private static boolean mayHideCommit(StrikeRecord strike, String node, long toldNanos) {
-        String kind = strike.fault().kind();
-        if (NO_EXCUSE.contains(kind)) {
+        if (leavesCommitKnown(strike.effects())) {
             return false;
         }
         boolean isNamed = strike.nodes().contains(node);
         boolean isCutOff = strike.links().stream().anyMatch(link -> link.to().equals(node));
-        return (isNamed && !DELAYING.contains(kind))
+        return (isNamed && !onlyKeepsMessages(strike.effects()))
                 || ((isNamed || isCutOff) && strike.beganNanos() < toldNanos);
+    }
+
+    /// Whether a strike never explains why a node does not know that its removal is committed. A replacement restarts the node, but
+    /// with an empty log, with which it cannot win an election.
+    private static boolean leavesCommitKnown(StrikeEffects effects) {
+        return effects.hasOnly(SHIFTS_CLOCK, CHANGES_MEMBERS, TRANSFERS_LEADERSHIP, VARIES)
+                || effects.equals(StrikeEffects.of(CHANGES_MEMBERS, KILLS, ERASES_DATA));
+    }
+
+    /// Whether a strike only keeps messages from a node. Any other may restart it, such as a user's command.
+    private static boolean onlyKeepsMessages(StrikeEffects effects) {
+        return effects.hasOnly(
+                CUTS_LINKS,
+                DISTURBS_MESSAGES,
+                DELAYS_MESSAGES,
+                LOSES_MESSAGES,
+                DROPS_CONNECTIONS,
+                HOLDS_MESSAGE,
+                STALLS_THREAD,
+                PAUSES,
+                VARIES);
     }
 
     /// Draws the conclusions from the time in which the current list was seen.

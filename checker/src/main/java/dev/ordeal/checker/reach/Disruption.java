@@ -1,6 +1,8 @@
 package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.history.NemesisEvent.Direction;
+import dev.ordeal.checker.history.StrikeEffect;
+import dev.ordeal.checker.history.StrikeEffects;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +44,10 @@ public record Disruption(Kind kind, List<String> victims) {
     /// @param cut the links that it cuts
     /// @param nodes all nodes of the cluster
     public static Optional<Disruption> of(
-            String faultKind, List<String> hit, Collection<Direction> cut, List<String> nodes) {
+            StrikeEffects effects,
+            List<String> hit,
+            Collection<Direction> cut,
+            List<String> nodes) {
         if (!cut.isEmpty()) {
             return nodes.stream()
                     .map(node -> findSide(node, cut, nodes))
@@ -51,14 +56,14 @@ public record Disruption(Kind kind, List<String> victims) {
                     .map(side -> new Disruption(Kind.CUT, side));
         }
         boolean hitsAll = !nodes.isEmpty() && hit.containsAll(nodes);
-        Kind kind =
-                switch (faultKind) {
-                    case "pause" -> isMinority(hit, nodes) ? Kind.PAUSE : null;
-                    case "kill" -> hitsAll ? Kind.KILL_ALL : null;
-                    case "power" -> hitsAll ? Kind.POWER_ALL : null;
-                    default -> null;
-                };
-        return Optional.ofNullable(kind).map(found -> new Disruption(found, hit));
+        if (effects.hasOnly(StrikeEffect.PAUSES) && isMinority(hit, nodes)) {
+            return Optional.of(new Disruption(Kind.PAUSE, hit));
+        }
+        if (effects.crashes() && hitsAll) {
+            return Optional.of(
+                    new Disruption(effects.cutsPower() ? Kind.POWER_ALL : Kind.KILL_ALL, hit));
+        }
+        return Optional.empty();
     }
 
     /// The node itself, and those to which it can still send.

@@ -2,6 +2,7 @@ package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.events.MemberRequest;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.checker.linear.Plural;
 import java.util.List;
 import java.util.Optional;
@@ -26,8 +27,7 @@ public record LeaderTransfers(List<StrikeRecord> undisturbed) {
                 requests.isEmpty() ? List.of() : StrikeRecord.allIn(history.nemesis());
         return new LeaderTransfers(
                 strikes.stream()
-                        .filter(strike ->
-                                FAULT.includes(strike.fault().kind(), strike.fault().variant()))
+                        .filter(strike -> strike.effects().has(StrikeEffect.TRANSFERS_LEADERSHIP))
                         .filter(strike ->
                                 requests.stream().anyMatch(request -> isOf(strike, request)))
                         .filter(strike ->
@@ -50,7 +50,8 @@ public record LeaderTransfers(List<StrikeRecord> undisturbed) {
     private static boolean disturbs(StrikeRecord other, StrikeRecord transfer) {
         return !other.equals(transfer)
                 && other.beganNanos() <= transfer.inForceNanos()
-                && (transfer.beganNanos() < other.endedNanos() || other.fault().isForGood());
+                && (transfer.beganNanos() < other.endedNanos()
+                        || other.effects().has(StrikeEffect.STAYS_DOWN));
     }
 
     public boolean hasAnyChangedLeader() {

@@ -52,7 +52,7 @@ final class Outages {
                 outages.add(toOutage(strike, ofSteps, inForceNanos));
             } else if (own.size() == 1) {
                 Disruption.of(
-                                strike.fault().kind(),
+                                strike.effects(),
                                 strike.nodes(),
                                 own.getFirst().cut(),
                                 probing.nodes())

@@ -7,6 +7,7 @@ import dev.ordeal.checker.history.NemesisEvent.FaultSkipped;
 import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.history.StrikeEffect;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -36,9 +37,6 @@ public final class Reach {
 
     /// If so many of the last strikes of a fault, and at least half of all, had no effect, then the fault has stopped working.
     private static final int FEW_DUDS = 3;
-
-    private static final Set<String> NEED_A_PROCESS = Set.of("kill", "stop", "pause");
-    private static final Set<String> END_A_PROCESS = Set.of("kill", "power");
 
     /// A strike, and what the clients saw of it.
     ///
@@ -157,13 +155,23 @@ public final class Reach {
                             "if they bypass the proxies, use --cluster netns; if they rarely talk, a longer --pace"));
         }
         boolean wereDown =
-                NEED_A_PROCESS.contains(strike.fault().kind())
+                needsProcess(strike)
                         && strike.nodes().stream()
                                 .allMatch(node ->
                                         isDown(node, strike.beganNanos(), strike.inForceNanos()));
         return wereDown
                 ? Optional.of(Obstacle.notFelt("its nodes were already down"))
                 : Optional.empty();
+    }
+
+    /// Whether the strike does nothing to a node that is down.
+    private static boolean needsProcess(StrikeRecord strike) {
+        return strike.effects()
+                .hasOnly(
+                        StrikeEffect.KILLS,
+                        StrikeEffect.STAYS_DOWN,
+                        StrikeEffect.STOPS,
+                        StrikeEffect.PAUSES);
     }
 
     private static boolean wereLinksIdle(StrikeRecord strike) {
@@ -175,7 +183,8 @@ public final class Reach {
                 .anyMatch(other ->
                         other.inForceNanos() < fromNanos
                                 && toNanos < other.endedNanos()
-                                && END_A_PROCESS.contains(other.fault().kind())
+                                && other.effects().crashes()
+                                && !other.hasSeveralSteps()
                                 && other.nodes().contains(node));
     }
 

@@ -6,6 +6,7 @@ import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.NemesisEvent.FaultLifted;
 import dev.ordeal.checker.history.NemesisEvent.FaultProbed;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
+import dev.ordeal.checker.history.StrikeEffects;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /// What the history says about one strike that was injected. [Reach#strikes] adds what the clients saw of it.
 ///
+/// @param effects those of all its injections
+/// @param hasSeveralSteps whether it has several injections, so that its nodes and links need not all be hit for all of its time
 /// @param beganNanos when the runner began to inject it; if that was not recorded, when it was in force
 /// @param endedNanos when it was lifted; [Long#MAX_VALUE] if it never was
 /// @param nodes those that it hit by name
@@ -26,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// @param probe what the first probe saw
 public record StrikeRecord(
         FaultRef fault,
+        StrikeEffects effects,
+        boolean hasSeveralSteps,
         long beganNanos,
         long inForceNanos,
         long endedNanos,
@@ -70,6 +75,8 @@ public record StrikeRecord(
         return Optional.of(
                 new StrikeRecord(
                         injections.getFirst().fault(),
+                        StrikeEffects.combine(injections.stream().map(FaultInjected::effects)),
+                        injections.size() > 1,
                         events.getFirst().timeNanos(),
                         injections.getFirst().timeNanos(),
                         lifts.size() < injections.size()

@@ -13,6 +13,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.migration.EffectsMigration;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -41,7 +42,12 @@ final class HeldLocksTest {
         List<String> nodes = List.of("n1");
         log.nemesis(
                 new NemesisEvent.FaultInjected(
-                        seconds * SECOND, strike, nodes, List.of(), List.of()));
+                        seconds * SECOND,
+                        strike,
+                        EffectsMigration.findEffects(strike.kind(), strike.variant(), false),
+                        nodes,
+                        List.of(),
+                        List.of()));
         log.nemesis(new NemesisEvent.FaultLifted((seconds + 1) * SECOND, strike, nodes));
     }
 

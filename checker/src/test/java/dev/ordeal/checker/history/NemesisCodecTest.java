@@ -28,6 +28,7 @@ class NemesisCodecTest {
                     new NemesisEvent.FaultInjected(
                             4,
                             FAULT,
+                            StrikeEffects.of(StrikeEffect.CUTS_LINKS),
                             List.of("n1"),
                             List.of(new Direction("n1", "n2"), new Direction("n2", "n1")),
                             List.of(new Direction("n1", "n3"))),
@@ -85,6 +86,7 @@ class NemesisCodecTest {
                         new NemesisEvent.FaultInjected(
                                 5,
                                 FAULT,
+                                StrikeEffects.of(StrikeEffect.CUTS_LINKS),
                                 List.of("n1"),
                                 List.of(new Direction("n1", "n2"), new Direction("n2", "n1")),
                                 List.of()),
@@ -93,6 +95,7 @@ class NemesisCodecTest {
                         new NemesisEvent.FaultInjected(
                                 8,
                                 new FaultRef(FaultRef.NO_ID, "kill", "kill", "", ""),
+                                StrikeEffects.of(StrikeEffect.KILLS),
                                 List.of("n1"),
                                 List.of(),
                                 List.of()));

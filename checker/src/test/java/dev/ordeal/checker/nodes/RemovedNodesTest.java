@@ -13,6 +13,7 @@ import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.migration.EffectsMigration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -212,6 +213,7 @@ final class RemovedNodesTest {
                 new FaultInjected(
                         tick(),
                         fault,
+                        EffectsMigration.findEffects(fault.kind(), fault.variant(), false),
                         isCut ? List.of() : List.of(node),
                         isCut ? List.of(new Direction("n1", node)) : List.of(),
                         List.of()));

@@ -17,6 +17,7 @@ import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.migration.EffectsMigration;
 import dev.ordeal.checker.reach.Goal;
 import dev.ordeal.checker.reach.Probing;
 import dev.ordeal.checker.reach.ServicePromise;
@@ -240,7 +241,12 @@ final class ServiceDuringFaultsTest {
         FaultRef fault = new FaultRef(1, "kill", "kill for-good", "for-good", "");
         events.add(
                 new NemesisEvent.FaultInjected(
-                        150 * SECOND, fault, List.of("n3"), List.of(), List.of()));
+                        150 * SECOND,
+                        fault,
+                        EffectsMigration.findEffects(fault.kind(), fault.variant(), false),
+                        List.of("n3"),
+                        List.of(),
+                        List.of()));
         events.add(new NemesisEvent.FaultLifted(151 * SECOND, fault, List.of()));
 
         assertThat(judge().sentence()).endsWith("after the faults had ended with n3 dead for good");
@@ -271,7 +277,14 @@ final class ServiceDuringFaultsTest {
             List<String> nodes,
             List<Direction> cut) {
         FaultRef fault = new FaultRef(events.size(), kind, kind + " " + variant, variant, "");
-        events.add(new NemesisEvent.FaultInjected(from * SECOND, fault, nodes, cut, List.of()));
+        events.add(
+                new NemesisEvent.FaultInjected(
+                        from * SECOND,
+                        fault,
+                        EffectsMigration.findEffects(fault.kind(), fault.variant(), false),
+                        nodes,
+                        cut,
+                        List.of()));
         events.add(new NemesisEvent.FaultProbed(from * SECOND, fault, true, ""));
         events.add(new NemesisEvent.FaultLifted(to * SECOND, fault, nodes));
         events.add(new NemesisEvent.LiftProbed(to * SECOND, fault, true, ""));

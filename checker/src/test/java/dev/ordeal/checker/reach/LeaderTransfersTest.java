@@ -6,6 +6,9 @@ import dev.ordeal.checker.events.MemberRequest;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
+import dev.ordeal.checker.history.StrikeEffect;
+import dev.ordeal.checker.history.StrikeEffects;
+import dev.ordeal.checker.migration.EffectsMigration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -38,7 +41,13 @@ final class LeaderTransfersTest {
     @Test
     void aTransferDuringAnotherFaultProvesNothingEitherWay() {
         log.nemesis(
-                new NemesisEvent.FaultInjected(++nanos, KILL, List.of("n1"), List.of(), List.of()));
+                new NemesisEvent.FaultInjected(
+                        ++nanos,
+                        KILL,
+                        StrikeEffects.of(StrikeEffect.KILLS),
+                        List.of("n1"),
+                        List.of(),
+                        List.of()));
         transfer(/* changesLeader= */ false);
         transfer(/* changesLeader= */ true);
         log.nemesis(new NemesisEvent.FaultLifted(++nanos, KILL, List.of("n1")));
@@ -52,7 +61,14 @@ final class LeaderTransfersTest {
         FaultRef fault = new FaultRef(nanos, "membership", "membership transfer", "transfer", "");
         log.nemesis(new StrikeStart(fault.id(), "n1", false).toEvent(++nanos));
         log.nemesis(new MemberRequest(++nanos, "n2", MemberRequest.Role.LEADER).toEvent());
-        log.nemesis(new NemesisEvent.FaultInjected(++nanos, fault, TARGET, List.of(), List.of()));
+        log.nemesis(
+                new NemesisEvent.FaultInjected(
+                        ++nanos,
+                        fault,
+                        EffectsMigration.findEffects(fault.kind(), fault.variant(), false),
+                        TARGET,
+                        List.of(),
+                        List.of()));
         log.nemesis(new NemesisEvent.FaultProbed(++nanos, fault, changesLeader, ""));
         log.nemesis(new NemesisEvent.FaultLifted(++nanos, fault, TARGET));
     }

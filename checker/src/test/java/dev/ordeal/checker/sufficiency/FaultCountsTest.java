@@ -9,6 +9,7 @@ import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.NemesisEvent.FaultProbed;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.NemesisEvent.FaultSkipped;
+import dev.ordeal.checker.migration.EffectsMigration;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,13 @@ final class FaultCountsTest {
     }
 
     private static FaultInjected struck(int id, String kind) {
-        return new FaultInjected(1, fault(id, kind), List.of("n1"), List.of(), List.of());
+        return new FaultInjected(
+                1,
+                fault(id, kind),
+                EffectsMigration.findEffects(kind, "one", false),
+                List.of("n1"),
+                List.of(),
+                List.of());
     }
 
     private static FaultProbed probed(int id, String kind, boolean effective) {
@@ -46,7 +53,13 @@ final class FaultCountsTest {
                 counts(
                         struck(1, "kill"),
                         probed(1, "kill", true),
-                        new FaultInjected(3, added, List.of("n2"), List.of(), List.of()),
+                        new FaultInjected(
+                                3,
+                                added,
+                                EffectsMigration.findEffects(added.kind(), added.variant(), false),
+                                List.of("n2"),
+                                List.of(),
+                                List.of()),
                         new FaultProbed(4, added, true, ""));
 
         assertThat(counts.sentence("kill"))

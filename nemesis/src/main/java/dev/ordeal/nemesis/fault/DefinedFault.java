@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.fault;
 
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.FaultDefinition;
 import dev.ordeal.nemesis.system.FaultStep;
@@ -18,13 +19,15 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param disruptsOthers whether its steps also take away nodes or links of other nodes than the target
 /// @param effect what its steps leave in force; null unless a built-in fault could do the same
+/// @param effects all that its steps may do
 public record DefinedFault(
         String kind,
         Target target,
         Set<Control> needs,
         List<String> services,
         boolean disruptsOthers,
-        @Nullable StepEffect effect)
+        @Nullable StepEffect effect,
+        StrikeEffects effects)
         implements Fault {
 
     private static final Lasting LASTING = new Lasting(500, 2_000);
@@ -47,12 +50,13 @@ public record DefinedFault(
                 Set.copyOf(needs),
                 definition.services(),
                 disruptsOthers,
-                StepEffect.of(definition).orElse(null));
+                StepEffect.of(definition).orElse(null),
+                DefinitionEffects.of(definition));
     }
 
     /// Returns the same fault with another target.
     DefinedFault at(Target other) {
-        return new DefinedFault(kind, other, needs, services, disruptsOthers, effect);
+        return new DefinedFault(kind, other, needs, services, disruptsOthers, effect, effects);
     }
 
     private static Set<Control> controlsFor(FaultStep.Action action) {

@@ -49,7 +49,7 @@ public record StepEffect(Kind kind, Role role) {
         return inForce.size() == 1 ? Optional.of(inForce.getFirst()) : Optional.empty();
     }
 
-    private static boolean cutsOffFromAll(Role role, Role from) {
+    static boolean cutsOffFromAll(Role role, Role from) {
         return from == Role.ALL || (role == Role.TARGET && from == Role.OTHERS);
     }
 

@@ -15,6 +15,9 @@ public record FaultStep(Action action, Role role, Duration timeout, Duration ret
     /// The default of [#timeout].
     public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
+    /// All starts without arguments are this one, so that they can be recognized.
+    private static final Start USUAL_START = new Start(step -> List.of());
+
     /// The nodes at which a step happens. All of them belong to the service of the target.
     public enum Role {
         /// The nodes that the strike has chosen.
@@ -102,7 +105,7 @@ public record FaultStep(Action action, Role role, Duration timeout, Duration ret
     /// See [Start]. Without arguments, the node gets its usual command.
     public static FaultStep start(String... arguments) {
         List<String> fixed = List.of(arguments);
-        return of(new Start(step -> fixed));
+        return of(fixed.isEmpty() ? USUAL_START : new Start(step -> fixed));
     }
 
     /// Cuts the node off from all others.

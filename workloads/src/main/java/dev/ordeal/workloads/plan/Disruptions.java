@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.DefinedFault;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.fault.InjectionEffects;
 import dev.ordeal.nemesis.fault.StepEffect;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public record Disruptions(List<NodeId> nodes) {
                                 .toList()
                         : List.of();
         return Disruption.of(
-                fault.kind(),
+                InjectionEffects.of(fault, step.injection()),
                 step.injection().nodes().stream().map(NodeId::name).toList(),
                 cut,
                 nodes.stream().map(NodeId::name).toList());

@@ -189,6 +189,9 @@ final class FaultReader {
                 step.texts("start").stream()
                         .map(word -> readText(step, "start", findBesideFile.apply(word)))
                         .toList();
+        if (arguments.isEmpty()) {
+            return FaultStep.start();
+        }
         return FaultStep.of(
                 new FaultStep.Start(scope -> StepText.fillAll(arguments, scope, Reader.NODE)));
     }

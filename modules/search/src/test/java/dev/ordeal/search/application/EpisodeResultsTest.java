@@ -8,6 +8,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.migration.EffectsMigration;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.nemesis.fault.Strike;
@@ -43,7 +44,13 @@ final class EpisodeResultsTest {
                         new NemesisEvent.FaultRef(strike.id(), fault, fault, "", "");
                 log.nemesis(
                         new NemesisEvent.FaultInjected(
-                                nanos + 1, struck, List.of(), List.of(), List.of()));
+                                nanos + 1,
+                                struck,
+                                EffectsMigration.findEffects(
+                                        struck.kind(), struck.variant(), false),
+                                List.of(),
+                                List.of(),
+                                List.of()));
             }
             if (succeeds) {
                 log.ok(nanos + 1, process, "buy", "k1", new Result.Unknown(), History.NO_VERSION);

@@ -8,6 +8,8 @@ import dev.ordeal.checker.history.NemesisEvent.FaultLifted;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.NemesisEvent.PhaseEntered;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.history.StrikeEffect;
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.virtual.world.Event;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +88,14 @@ class TransfersTest {
         HistoryInMemory log = new HistoryInMemory();
         FaultRef kill = new FaultRef(0, "kill", "kill n3", "", "");
         log.nemesis(new PhaseEntered(10, RunPhase.LOAD));
-        log.nemesis(new FaultInjected(20, kill, List.of("n3"), List.of(), List.of()));
+        log.nemesis(
+                new FaultInjected(
+                        20,
+                        kill,
+                        StrikeEffects.of(StrikeEffect.KILLS),
+                        List.of("n3"),
+                        List.of(),
+                        List.of()));
         log.nemesis(new FaultLifted(30, kill, List.of("n3")));
         List<Event> events = new ArrayList<>();
         events.add(message(1, "send append <128", "n2"));

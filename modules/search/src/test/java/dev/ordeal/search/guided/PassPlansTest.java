@@ -3,6 +3,7 @@ package dev.ordeal.search.guided;
 import static dev.ordeal.search.strategy.Window.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.AtService;
@@ -37,7 +38,8 @@ final class PassPlansTest {
                 Set.of(Control.STEPS),
                 List.of(),
                 /* disruptsOthers= */ true,
-                /* effect= */ null);
+                /* effect= */ null,
+                StrikeEffects.UNKNOWN);
     }
 
     /// Plans the try with the experiment of this fault.

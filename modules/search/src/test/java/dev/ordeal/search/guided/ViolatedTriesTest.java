@@ -13,6 +13,8 @@ import dev.ordeal.checker.history.NemesisEvent.FaultProbed;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.NemesisEvent.PhaseEntered;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.history.StrikeEffect;
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.search.Specs;
 import dev.ordeal.search.Try;
 import dev.ordeal.virtual.world.SyscallCounter;
@@ -32,8 +34,22 @@ final class ViolatedTriesTest {
         FaultRef partition = new FaultRef(2, "partition", "partition one", "one", "");
         HistoryInMemory log = new HistoryInMemory();
         log.nemesis(new PhaseEntered(0, RunPhase.LOAD));
-        log.nemesis(new FaultInjected(SECOND, partition, List.of(), List.of(), List.of()));
-        log.nemesis(new FaultInjected(31 * SECOND, pause, List.of("n1"), List.of(), List.of()));
+        log.nemesis(
+                new FaultInjected(
+                        SECOND,
+                        partition,
+                        StrikeEffects.of(StrikeEffect.CUTS_LINKS),
+                        List.of(),
+                        List.of(),
+                        List.of()));
+        log.nemesis(
+                new FaultInjected(
+                        31 * SECOND,
+                        pause,
+                        StrikeEffects.of(StrikeEffect.PAUSES),
+                        List.of("n1"),
+                        List.of(),
+                        List.of()));
         log.nemesis(new FaultProbed(31 * SECOND, pause, false, ""));
         Outcome empty = Outcome.empty(new Outcome.Cut(Outcome.Cause.CANCELLED, "cancelled"));
         return Observation.of(

@@ -12,6 +12,7 @@ import dev.ordeal.checker.history.HistoryBuilder;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.migration.EffectsMigration;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Strike;
@@ -45,7 +46,12 @@ final class SuspectsTest {
         FaultRef fault = new FaultRef(second, kind, kind + " one", "one", "");
         history.nemesis(
                 new NemesisEvent.FaultInjected(
-                        second * SECOND, fault, List.of(node), List.of(), List.of()));
+                        second * SECOND,
+                        fault,
+                        EffectsMigration.findEffects(fault.kind(), fault.variant(), false),
+                        List.of(node),
+                        List.of(),
+                        List.of()));
         history.nemesis(
                 new NemesisEvent.FaultLifted(second * SECOND + SECOND / 2, fault, List.of(node)));
     }

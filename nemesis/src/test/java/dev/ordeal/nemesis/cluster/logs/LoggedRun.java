@@ -13,6 +13,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.migration.EffectsMigration;
 import dev.ordeal.nemesis.system.LogInvariant;
 import dev.ordeal.nemesis.system.LogInvariant.Rule;
 import dev.ordeal.nemesis.system.LogRules;
@@ -90,7 +91,13 @@ final class LoggedRun {
         NemesisEvent.FaultRef fault =
                 new NemesisEvent.FaultRef(NemesisEvent.FaultRef.NO_ID, kind, kind, "", "");
         history.nemesis(
-                new NemesisEvent.FaultInjected(tick(), fault, List.of(node), List.of(), List.of()));
+                new NemesisEvent.FaultInjected(
+                        tick(),
+                        fault,
+                        EffectsMigration.findEffects(fault.kind(), fault.variant(), false),
+                        List.of(node),
+                        List.of(),
+                        List.of()));
         pass(5_000);
         history.nemesis(new NemesisEvent.FaultLifted(tick(), fault, List.of(node)));
     }

@@ -7,6 +7,8 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.history.StrikeEffect;
+import dev.ordeal.checker.history.StrikeEffects;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -116,7 +118,12 @@ class FlowChecksTest {
                             new NemesisEvent.FaultRef(1, "kill", "kill", "", "");
                     log.nemesis(
                             new NemesisEvent.FaultInjected(
-                                    ++time, kill, List.of("db"), List.of(), List.of()));
+                                    ++time,
+                                    kill,
+                                    StrikeEffects.of(StrikeEffect.KILLS),
+                                    List.of("db"),
+                                    List.of(),
+                                    List.of()));
                 }
                 log.invoke(
                         ++time, ++process, "buy", "k1", new Result.Value(flow.ref), null, null, 0);

@@ -10,6 +10,7 @@ import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.Responses;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.checker.reach.Goal;
 import dev.ordeal.checker.reach.ServicePromise;
 import dev.ordeal.checker.reach.StrikeImpact;
@@ -27,6 +28,7 @@ import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.fault.InjectionEffects;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.system.ClientSessions;
@@ -385,7 +387,8 @@ public final class Recorder {
         var cut = directions(injection instanceof Injection.Cut it ? it.links() : Set.of());
         var impaired = directions(injection.impairedLinks());
         List<String> nodes = names(injection.nodes());
-        nemesis(new FaultInjected(now(), identify(strike), nodes, cut, impaired));
+        StrikeEffects effects = InjectionEffects.of(strike.fault(), injection);
+        nemesis(new FaultInjected(now(), identify(strike), effects, nodes, cut, impaired));
         if (injection instanceof Injection.Steps
                 && strike.fault().needs().contains(Control.REPLACE_DISK)) {
             add(now -> DataLoss.toEvent(now, strike.id()));

@@ -16,6 +16,8 @@ import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.Responses;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.history.StrikeEffect;
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.checker.sufficiency.Assumptions;
 import dev.ordeal.results.record.RecordedLogs;
 import dev.ordeal.results.record.RunDirectory;
@@ -49,7 +51,12 @@ final class StatusCountsTest {
     private void fault() {
         log.nemesis(
                 new NemesisEvent.FaultInjected(
-                        10 * SECOND, KILL, List.of("db"), List.of(), List.of()));
+                        10 * SECOND,
+                        KILL,
+                        StrikeEffects.of(StrikeEffect.KILLS),
+                        List.of("db"),
+                        List.of(),
+                        List.of()));
         log.nemesis(new NemesisEvent.FaultLifted(12 * SECOND, KILL, List.of("db")));
     }
 
