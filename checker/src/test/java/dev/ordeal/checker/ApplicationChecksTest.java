@@ -117,7 +117,8 @@ final class ApplicationChecksTest {
                 new NemesisEvent.FaultInjected(
                         ++now,
                         fault,
-                        EffectsMigration.findEffects(fault.kind(), fault.variant(), false),
+                        StrikeEffects.parse(
+                                EffectsMigration.findEffects(fault.kind(), fault.variant(), false)),
                         List.of("web"),
                         List.of(),
                         List.of()));
@@ -141,7 +142,8 @@ final class ApplicationChecksTest {
                 new NemesisEvent.FaultInjected(
                         ++now,
                         fault,
-                        EffectsMigration.findEffects(fault.kind(), fault.variant(), false),
+                        StrikeEffects.parse(
+                                EffectsMigration.findEffects(fault.kind(), fault.variant(), false)),
                         List.of("web"),
                         List.of(),
                         List.of()));

@@ -29,7 +29,8 @@ public record StrikeEffects(Set<StrikeEffect> all) {
         return new StrikeEffects(all);
     }
 
-    static StrikeEffects parse(List<String> words) {
+    /// Reads [#words].
+    public static StrikeEffects parse(List<String> words) {
         return combine(words.stream().map(word -> of(StrikeEffect.parse(word))));
     }
 

@@ -40,8 +40,7 @@ public final class HistoryMigration {
         if ("strike".equals(value.get("phase")) && !value.containsKey("effects")) {
             String variant = value.get("variant") instanceof String text ? text : "";
             value.put(
-                    "effects",
-                    EffectsMigration.findEffects(f, variant, value.containsKey("cut")).words());
+                    "effects", EffectsMigration.findEffects(f, variant, value.containsKey("cut")));
         }
         if (f.equals("goal")) {
             value.replace("answers", "NOT_NEEDED", "TO_OWN_REQUESTS");

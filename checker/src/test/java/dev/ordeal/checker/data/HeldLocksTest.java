@@ -13,6 +13,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.checker.migration.EffectsMigration;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +45,9 @@ final class HeldLocksTest {
                 new NemesisEvent.FaultInjected(
                         seconds * SECOND,
                         strike,
-                        EffectsMigration.findEffects(strike.kind(), strike.variant(), false),
+                        StrikeEffects.parse(
+                                EffectsMigration.findEffects(
+                                        strike.kind(), strike.variant(), false)),
                         nodes,
                         List.of(),
                         List.of()));

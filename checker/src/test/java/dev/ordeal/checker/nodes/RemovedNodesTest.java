@@ -13,6 +13,7 @@ import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.checker.migration.EffectsMigration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -213,7 +214,8 @@ final class RemovedNodesTest {
                 new FaultInjected(
                         tick(),
                         fault,
-                        EffectsMigration.findEffects(fault.kind(), fault.variant(), false),
+                        StrikeEffects.parse(
+                                EffectsMigration.findEffects(fault.kind(), fault.variant(), false)),
                         isCut ? List.of() : List.of(node),
                         isCut ? List.of(new Direction("n1", node)) : List.of(),
                         List.of()));

@@ -17,6 +17,7 @@ import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.checker.migration.EffectsMigration;
 import dev.ordeal.checker.reach.Goal;
 import dev.ordeal.checker.reach.Probing;
@@ -243,7 +244,8 @@ final class ServiceDuringFaultsTest {
                 new NemesisEvent.FaultInjected(
                         150 * SECOND,
                         fault,
-                        EffectsMigration.findEffects(fault.kind(), fault.variant(), false),
+                        StrikeEffects.parse(
+                                EffectsMigration.findEffects(fault.kind(), fault.variant(), false)),
                         List.of("n3"),
                         List.of(),
                         List.of()));
@@ -281,7 +283,8 @@ final class ServiceDuringFaultsTest {
                 new NemesisEvent.FaultInjected(
                         from * SECOND,
                         fault,
-                        EffectsMigration.findEffects(fault.kind(), fault.variant(), false),
+                        StrikeEffects.parse(
+                                EffectsMigration.findEffects(fault.kind(), fault.variant(), false)),
                         nodes,
                         cut,
                         List.of()));

@@ -65,7 +65,8 @@ final class LeaderTransfersTest {
                 new NemesisEvent.FaultInjected(
                         ++nanos,
                         fault,
-                        EffectsMigration.findEffects(fault.kind(), fault.variant(), false),
+                        StrikeEffects.parse(
+                                EffectsMigration.findEffects(fault.kind(), fault.variant(), false)),
                         TARGET,
                         List.of(),
                         List.of()));

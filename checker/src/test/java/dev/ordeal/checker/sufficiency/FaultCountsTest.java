@@ -9,6 +9,7 @@ import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.NemesisEvent.FaultProbed;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.NemesisEvent.FaultSkipped;
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.checker.migration.EffectsMigration;
 import java.nio.file.Path;
 import java.util.List;
@@ -36,7 +37,7 @@ final class FaultCountsTest {
         return new FaultInjected(
                 1,
                 fault(id, kind),
-                EffectsMigration.findEffects(kind, "one", false),
+                StrikeEffects.parse(EffectsMigration.findEffects(kind, "one", false)),
                 List.of("n1"),
                 List.of(),
                 List.of());
@@ -56,7 +57,9 @@ final class FaultCountsTest {
                         new FaultInjected(
                                 3,
                                 added,
-                                EffectsMigration.findEffects(added.kind(), added.variant(), false),
+                                StrikeEffects.parse(
+                                        EffectsMigration.findEffects(
+                                                added.kind(), added.variant(), false)),
                                 List.of("n2"),
                                 List.of(),
                                 List.of()),

@@ -8,6 +8,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Result;
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.checker.migration.EffectsMigration;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.fault.CallFault;
@@ -46,8 +47,9 @@ final class EpisodeResultsTest {
                         new NemesisEvent.FaultInjected(
                                 nanos + 1,
                                 struck,
-                                EffectsMigration.findEffects(
-                                        struck.kind(), struck.variant(), false),
+                                StrikeEffects.parse(
+                                        EffectsMigration.findEffects(
+                                                struck.kind(), struck.variant(), false)),
                                 List.of(),
                                 List.of(),
                                 List.of()));

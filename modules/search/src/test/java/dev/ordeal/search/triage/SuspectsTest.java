@@ -12,6 +12,7 @@ import dev.ordeal.checker.history.HistoryBuilder;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.checker.migration.EffectsMigration;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Faults;
@@ -48,7 +49,8 @@ final class SuspectsTest {
                 new NemesisEvent.FaultInjected(
                         second * SECOND,
                         fault,
-                        EffectsMigration.findEffects(fault.kind(), fault.variant(), false),
+                        StrikeEffects.parse(
+                                EffectsMigration.findEffects(fault.kind(), fault.variant(), false)),
                         List.of(node),
                         List.of(),
                         List.of()));

@@ -13,6 +13,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.checker.migration.EffectsMigration;
 import dev.ordeal.nemesis.system.LogInvariant;
 import dev.ordeal.nemesis.system.LogInvariant.Rule;
@@ -94,7 +95,8 @@ final class LoggedRun {
                 new NemesisEvent.FaultInjected(
                         tick(),
                         fault,
-                        EffectsMigration.findEffects(fault.kind(), fault.variant(), false),
+                        StrikeEffects.parse(
+                                EffectsMigration.findEffects(fault.kind(), fault.variant(), false)),
                         List.of(node),
                         List.of(),
                         List.of()));
