@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 
 /// Runs a program in a JVM that has done nothing before. The result is what it printed, and its exit code in the last line.
+/// Ordeal prints its full lists, unless a test sets `ORDEAL_VERBOSE=0`.
 public final class NewJvm {
     /// The class path of users.
     public static final Path ORDEAL_JAR = Path.of("target", "ordeal.jar").toAbsolutePath();
@@ -65,6 +66,7 @@ public final class NewJvm {
         command.addAll(List.of("-cp", ORDEAL_JAR.toString(), Main.class.getName()));
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().put("ORDEAL_VERBOSE", "1");
         builder.environment().putAll(variables);
         Process process = builder.directory(directory.toFile()).redirectErrorStream(true).start();
         process.getOutputStream().close();

@@ -10,6 +10,9 @@ import java.util.stream.Stream;
 
 /// Collects the notes that quote the [excuses][dev.ordeal.checker.failure.Excuse] of a run.
 public final class ExcuseQuotes {
+    /// What a quote is called where the quotes are only counted.
+    public static final String NOUN = "excused failure";
+
     /// What differs between two uses of an excuse for the same kind of evidence.
     private static final Pattern PARTICULARS =
             Pattern.compile(", and \\d+ more like it$|0x\\p{XDigit}+|\\d[\\d.,]*( [mµn]?s\\b)?");
@@ -24,6 +27,11 @@ public final class ExcuseQuotes {
                                 .flatMap(finding -> finding.excuses().stream()))
                 .map(Printable::line)
                 .toList();
+    }
+
+    /// Whether this note quotes an excuse, perhaps after the name of its run.
+    public static boolean isQuote(String note) {
+        return note.startsWith("excused (") || note.contains(", excused (");
     }
 
     /// Returns the quote without its numbers. A summary of many runs shows only the first quote of each such kind.

@@ -27,7 +27,7 @@ enum HelpLayout {
 
     private record Group(String heading, List<String> names) {
         Group(String heading, String names) {
-            this(heading, List.of(names.split(" ")));
+            this(heading, splitNames(names));
         }
     }
 
@@ -61,12 +61,36 @@ enum HelpLayout {
             new Group(
                     "Commands for other tools, proofs and plugins",
                     "timing export verify classpath");
-    private static final Group RARE_IN_SEARCH =
-            new Group(
-                    "Options for the load and for Spark",
-                    "--time --clients --rate --keys --timeout --master");
 
-    private static final Group RARE_IN_RUN = new Group("Options for Spark", "--master");
+    /// The options that few uses of any command need.
+    private static final List<String> RARE_OPTIONS =
+            splitNames("--plugins -D --shard --master --private --start-timeout --disk");
+
+    /// The further rare options of each command whose help leaves some out.
+    private static final Map<String, List<String>> RARE_OPTIONS_BY_COMMAND =
+            Map.of(
+                    "run",
+                    splitNames(
+                            "--mode --upgrade-from --skip-unchanged --pace --fixed-keys --value-size --timeout --claim --allow --stop-on-violation --keep"),
+                    "explore",
+                    splitNames(
+                            "--mode --search --around --shrink --skip-unchanged --pace --time --clients --rate --keys --timeout --claim --allow --keep"),
+                    "check",
+                    splitNames(
+                            "--linearizable-keys --sequential-keys --may-lose-commits --lock-expiry --nil --refusals --time-unit --sort --operations --fields --strict-types --answers --join --ignore --clock-skew --engine --graph --results"),
+                    "replay",
+                    splitNames("--hosts --claim --allow --keep"),
+                    "retest",
+                    splitNames("--hosts --claim --allow"),
+                    "shrink",
+                    splitNames("--hosts --claim --allow"));
+
+    private static final List<String> OWN_SHRINK_OPTIONS =
+            splitNames("--seed --workload --time --bug");
+
+    private static List<String> splitNames(String names) {
+        return List.of(names.split(" "));
+    }
 
     void applyTo(CommandLine ordeal) {
         ordeal.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, this::commands);
@@ -75,25 +99,8 @@ enum HelpLayout {
             if (spec.options().size() > MAX_OPTIONS_IN_SYNOPSIS) {
                 spec.usageMessage().abbreviateSynopsis(true);
             }
-            var sections = command.getHelpSectionMap();
-            switch (spec.name()) {
-                case "run", "explore" ->
-                        sections.put(
-                                SECTION_KEY_OPTION_LIST,
-                                help -> options(help, RUN_OPTIONS, ownRunOptions()));
-                case "shrink" ->
-                        sections.put(
-                                SECTION_KEY_OPTION_LIST,
-                                help ->
-                                        options(
-                                                help,
-                                                List.of(),
-                                                List.of(
-                                                        "--seed",
-                                                        "--workload",
-                                                        "--time",
-                                                        "--bug")));
-                default -> {}
+            if (RARE_OPTIONS_BY_COMMAND.containsKey(spec.name())) {
+                command.getHelpSectionMap().put(SECTION_KEY_OPTION_LIST, this::options);
             }
         }
     }
@@ -106,8 +113,9 @@ enum HelpLayout {
         return Stream.concat(Stream.of("--bug", "--load"), declared).toList();
     }
 
-    private String options(Help help, List<Group> groups, List<String> internal) {
+    private String options(Help help) {
         String command = help.commandSpec().name();
+        boolean plansRuns = command.equals("run") || command.equals("explore");
         Map<String, OptionSpec> options = new LinkedHashMap<>();
         help.commandSpec().options().stream()
                 .filter(option -> !option.hidden())
@@ -115,24 +123,31 @@ enum HelpLayout {
                         options.put(
                                 option.longestName(),
                                 this == DEFAULT && command.equals("run") ? brief(option) : option));
+        Map<String, OptionSpec> ofOwnService =
+                take(
+                        options,
+                        switch (command) {
+                            case "run", "explore" -> ownRunOptions();
+                            case "shrink" -> OWN_SHRINK_OPTIONS;
+                            default -> List.of();
+                        });
+        if (this == DEFAULT) {
+            RARE_OPTIONS.forEach(options::remove);
+            RARE_OPTIONS_BY_COMMAND.getOrDefault(command, List.of()).forEach(options::remove);
+        }
         Function<Map<String, OptionSpec>, String> table =
                 rows -> help.optionListExcludingGroups(new ArrayList<>(rows.values()));
-        String last = internalSection(OWN_SERVICE, take(options, internal), table, " " + command);
-        Group rareGroup = command.equals("explore") ? RARE_IN_SEARCH : RARE_IN_RUN;
-        String rare =
-                groups.isEmpty()
-                        ? ""
-                        : internalSection(
-                                rareGroup.heading,
-                                take(options, rareGroup.names),
-                                table,
-                                " " + command);
-        return sections(options, groups, groups.isEmpty() ? "Options" : "Other options", table)
-                + rare
-                + last;
+        String listed =
+                plansRuns
+                        ? sections(options, RUN_OPTIONS, "Other options", table)
+                        : section("Options", options, table);
+        return listed
+                + (this == COMPLETE
+                        ? section(OWN_SERVICE, ofOwnService, table)
+                        : "%nMore options: ordeal help --all %s%n".formatted(command));
     }
 
-    /// An option of `run` without the variants of faults, and without the clusters for JVMs.
+    /// An option of `run` without the variants of faults, and without the clusters that few need.
     private static OptionSpec brief(OptionSpec option) {
         String[] lines = option.description();
         return switch (option.longestName()) {
@@ -146,8 +161,16 @@ enum HelpLayout {
             case "--cluster" ->
                     option.toBuilder()
                             .description(
-                                    Stream.of(lines)
-                                            .filter(line -> !line.matches("(one-)?jvms?: .*"))
+                                    Stream.of(
+                                                    Stream.of(
+                                                            "Where the nodes run. Default: what the system needs, usually process."),
+                                                    Stream.of(lines)
+                                                            .filter(line ->
+                                                                    line.matches(
+                                                                            "(process|docker|ssh|sim|simulation)[:,] .*")),
+                                                    Stream.of(
+                                                            "Further clusters: ordeal help --all run"))
+                                            .flatMap(Function.identity())
                                             .toArray(String[]::new))
                             .build();
             default -> option;
@@ -170,14 +193,12 @@ enum HelpLayout {
                 internalSection(
                         "Commands for Ordeal's own Raft service and benchmarks",
                         take(commands, withRelatives(internal, sources)),
-                        help::commandList,
-                        "");
+                        help::commandList);
         String rare =
                 internalSection(
                         RARE_COMMANDS.heading,
                         take(commands, RARE_COMMANDS.names),
-                        help::commandList,
-                        "");
+                        help::commandList);
         List<String> order = new ArrayList<>(commands.keySet());
         List<Group> groups =
                 COMMANDS.stream()
@@ -208,13 +229,10 @@ enum HelpLayout {
     }
 
     private <T> String internalSection(
-            String heading,
-            Map<String, T> rows,
-            Function<Map<String, T>, String> table,
-            String helpArguments) {
+            String heading, Map<String, T> rows, Function<Map<String, T>, String> table) {
         return this == COMPLETE || rows.isEmpty()
                 ? section(heading, rows, table)
-                : "%n%s: ordeal help --all%s%n".formatted(heading, helpArguments);
+                : "%n%s: ordeal help --all%n".formatted(heading);
     }
 
     /// @param otherHeading for the rows that are in no group, such as those of plugins

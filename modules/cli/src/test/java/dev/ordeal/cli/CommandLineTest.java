@@ -83,7 +83,7 @@ final class CommandLineTest {
 
     @Test
     void onlyTheCompleteHelpOfRunHasTheRareChoices() {
-        String[] rare = {"majority-ring", "--master", "one-jvm"};
+        String[] rare = {"majority-ring", "--master", "one-jvm", "jvms", "--value-size"};
         assertThat(ordeal("run", "--help")).isZero();
         assertThat(out.toString()).doesNotContain(rare);
         assertThat(ordeal("help", "--all", "run")).isZero();

@@ -41,6 +41,7 @@ import dev.ordeal.results.report.html.HtmlReport;
 import dev.ordeal.results.report.summary.Story;
 import dev.ordeal.results.report.summary.Summary;
 import dev.ordeal.results.report.text.BriefReport;
+import dev.ordeal.results.report.text.RunEnding;
 import dev.ordeal.results.report.text.TextReport;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.run.keys.OldData;
@@ -62,7 +63,7 @@ import org.jspecify.annotations.Nullable;
 /// The judgement and the reports of a run or a history. It does not hold the history, which may be large.
 ///
 /// @param notes reservations of the system's maintainers, and remarks on how the history was read, such as a guessed unit of time
-/// @param brief a violation in a few lines; otherwise the same as `text`
+/// @param brief the short form of a run for the terminal; the same as `text` if there is none
 /// @param story the events that led to a violation, one per line; empty if there is none
 /// @param report the HTML page with the details; null if none was requested
 public record JudgedRun(
@@ -163,21 +164,15 @@ public record JudgedRun(
         if (kept.verdict() instanceof Verdict.Valid
                 && !(today.verdict() instanceof Verdict.Valid)) {
             // The record stays valid, but this command has not shown that it is.
-            String text =
-                    TextReport.of(
-                            ReportedRun.in(
-                                    directory,
-                                    directory.facts(),
-                                    run.history(),
-                                    run.nodes(),
-                                    today));
+            ReportedRun ofToday =
+                    ReportedRun.in(directory, directory.facts(), run.history(), run.nodes(), today);
             judged =
                     new JudgedRun(
                             today,
                             judged.operations,
                             judged.notes,
-                            text,
-                            text,
+                            TextReport.of(ofToday),
+                            describeBriefly(ofToday, List.of()),
                             List.of(),
                             judged.report);
         }
@@ -282,9 +277,15 @@ public record JudgedRun(
                         .flatMap(List::stream)
                         .toList(),
                 text,
-                judgement.violated().isEmpty() ? text : BriefReport.of(reported),
+                describeBriefly(reported, remarks),
                 Story.linesOf(reported),
                 directory.report());
+    }
+
+    private static String describeBriefly(ReportedRun run, List<String> remarks) {
+        return run.judgement().violated().isEmpty()
+                ? RunEnding.of(run, remarks)
+                : BriefReport.of(run);
     }
 
     private static boolean isUsersReplicatedStore(RunDirectory directory, RunRecord run) {
@@ -543,6 +544,22 @@ public record JudgedRun(
                 out.println(lastLine());
             }
         }
+        out.flush();
+    }
+
+    /// Prints the short form of a recorded run, which ends with its report, the command that repeats it, and its verdict.
+    public void printBriefly(PrintWriter out, RunDirectory directory) {
+        if (brief.equals(text)) {
+            print(out, /* json= */ false);
+            return;
+        }
+        out.print(brief);
+        out.println("report: " + report);
+        out.println(
+                Secrets.KNOWN.masked(
+                        Printable.line(
+                                NextSteps.listFor(directory, judgement).getFirst().toLine())));
+        out.println(Findings.shortenLimits(lastLine(), judgement));
         out.flush();
     }
 

@@ -10,6 +10,7 @@ import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.cli.terminal.RunPath;
 import dev.ordeal.cli.terminal.ShardOption;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
@@ -66,7 +67,15 @@ import picocli.CommandLine.Parameters;
         })
 public final class CheckCommand extends OrdealCommand {
     private static final Set<String> OUTPUT_OPTIONS =
-            Set.of("--json", "--html", "--graph", "--junit", "--results", "--shard", "--master");
+            Set.of(
+                    "--json",
+                    "--verbose",
+                    "--html",
+                    "--graph",
+                    "--junit",
+                    "--results",
+                    "--shard",
+                    "--master");
 
     @Parameters(
             paramLabel = "PATH",
@@ -103,6 +112,8 @@ public final class CheckCommand extends OrdealCommand {
             names = "--json",
             description = "Print only JSON on standard output, one line per input.")
     private boolean json;
+
+    @Mixin private VerboseOption verbose = new VerboseOption();
 
     @Option(
             names = "--html",
@@ -225,6 +236,7 @@ public final class CheckCommand extends OrdealCommand {
                         timeLimit,
                         json,
                         junit != null,
+                        verbose.showsLists(out),
                         judgingOptions);
         InputJudge judge = new InputJudge(settings, Path.of(""), out, err);
         List<Row> rows = new ArrayList<>();

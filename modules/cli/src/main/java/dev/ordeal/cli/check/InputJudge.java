@@ -59,6 +59,7 @@ record InputJudge(InputJudge.Settings settings, Path folder, PrintWriter out, Pr
             Duration timeLimit,
             boolean json,
             boolean junit,
+            boolean showsLists,
             Map<String, List<String>> options)
             implements Serializable {}
 
@@ -135,7 +136,11 @@ record InputJudge(InputJudge.Settings settings, Path folder, PrintWriter out, Pr
                 RunDirectory run = RunDirectory.open(file);
                 JudgedRun judged = JudgedRun.again(run, page, judge, bounds);
                 String suite = settings.junit ? toSuite(run, judged) : "";
-                return row(path, judged, suite, alone);
+                boolean isBrief = alone && !settings.json && !settings.showsLists;
+                if (isBrief) {
+                    judged.printBriefly(out, run);
+                }
+                return row(path, judged, suite, alone && !isBrief);
             }
             if (RunPath.isRun(file.resolveSibling(""))) {
                 StoredSecrets.registerFor(file);
@@ -188,10 +193,10 @@ record InputJudge(InputJudge.Settings settings, Path folder, PrintWriter out, Pr
                         judged.judgement());
     }
 
-    private Row row(Path path, JudgedRun judged, String suite, boolean alone) {
+    private Row row(Path path, JudgedRun judged, String suite, boolean printsText) {
         if (settings.json) {
             say(out, judged.json().put("path", path.toString()).toString());
-        } else if (alone) {
+        } else if (printsText) {
             judged.print(out, false);
         }
         Summary summary = Summary.of(judged.judgement());

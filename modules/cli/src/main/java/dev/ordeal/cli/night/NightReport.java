@@ -1,6 +1,8 @@
 package dev.ordeal.cli.night;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.cli.terminal.JobSummary;
 import dev.ordeal.results.night.Bug;
 import dev.ordeal.results.night.KnownEntries;
@@ -11,6 +13,7 @@ import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.report.files.JUnitReport;
+import dev.ordeal.results.report.text.BriefLines;
 import dev.ordeal.results.site.NightSummary;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -30,6 +33,8 @@ record NightReport(Night night, Signatures signatures, Path folder) {
     /// GitHub shows at most ten annotations of a kind for each step.
     private static final int MAX_ANNOTATIONS = 10;
 
+    private static final int BRIEF_LINES = 6;
+
     void writeFiles() {
         try {
             Folders.replaceFile(
@@ -44,8 +49,8 @@ record NightReport(Night night, Signatures signatures, Path folder) {
         return folder.resolve("summary.md");
     }
 
-    /// Call it once, when the night has ended or was stopped.
-    void print(PrintWriter out) throws IOException {
+    /// Writes the summary and the annotations of a job of GitHub Actions. Call it once, when the night has ended or was stopped.
+    void reportToGitHub(PrintWriter out) throws IOException {
         JobSummary.append(NightSummary.forJob(night, signatures, JobSummary.artifactUrl()));
         if ("true".equals(System.getenv("GITHUB_ACTIONS"))) {
             night.bugs().stream()
@@ -53,26 +58,58 @@ record NightReport(Night night, Signatures signatures, Path folder) {
                     .limit(MAX_ANNOTATIONS)
                     .forEach(bug -> out.println(Secrets.KNOWN.masked(annotation(bug))));
         }
+    }
+
+    void print(PrintWriter out) {
         out.println();
-        night.bugs().forEach(bug -> print(bug, out));
+        printBugs(night.bugs(), out);
+        listUndecidedRuns().forEach(out::println);
+        night.listRemarks().forEach(out::println);
+        out.println("page: " + folder.resolve("index.html"));
+        out.println("summary: " + summary());
+        out.println(night.sentence());
+    }
+
+    /// Prints the bugs that fail the job in full, and only the first of everything else.
+    void printBriefly(PrintWriter out) {
+        printBugs(night.bugs().stream().filter(Bug::failsJob).toList(), out);
+        BriefLines lines = new BriefLines(BRIEF_LINES);
+        lines.addSome(night.warnings().stream().map("warning: "::concat).toList(), 4, "warning");
+        lines.addSome(
+                night.bugs().stream()
+                        .filter(bug -> !bug.failsJob())
+                        .map(bug -> BugLines.format(bug).getFirst())
+                        .toList(),
+                3,
+                "more bug");
+        lines.addSome(night.bounds().stream().map(Bound::toLine).toList(), 3, "bound");
+        lines.count(
+                (int) night.campaigns().stream().mapToLong(Night.Campaign::undecided).sum(),
+                "undecided run");
+        int excuses = (int) night.notes().stream().filter(ExcuseQuotes::isQuote).count();
+        lines.count(excuses, ExcuseQuotes.NOUN);
+        lines.count(night.notes().size() - excuses, "note");
+        lines.toList().forEach(out::println);
+        out.println("report: " + folder.resolve("index.html"));
+        out.println(NightShard.exitCodeOf(night) + ": " + night.sentence());
+    }
+
+    private void printBugs(List<Bug> bugs, PrintWriter out) {
+        bugs.forEach(bug -> print(bug, out));
         KnownEntries.suggest(night)
                 .ifPresent(entries -> {
                     out.println(entries.instruction());
                     entries.lines().forEach(line -> out.println(Secrets.KNOWN.masked(line)));
                 });
-        for (Night.Campaign campaign : night.campaigns()) {
-            campaign.tested().undecided().stream()
-                    .limit(1)
-                    .forEach(run ->
-                            out.println(
-                                    Printable.line(
-                                            "no verdict for %s: %s"
-                                                    .formatted(run.command(), run.reason()))));
-        }
-        night.listRemarks().forEach(out::println);
-        out.println("page: " + folder.resolve("index.html"));
-        out.println("summary: " + summary());
-        out.println(night.sentence());
+    }
+
+    /// Describes the first run without a verdict of each campaign.
+    private List<String> listUndecidedRuns() {
+        return night.campaigns().stream()
+                .flatMap(campaign -> campaign.tested().undecided().stream().limit(1))
+                .map(run -> "no verdict for %s: %s".formatted(run.command(), run.reason()))
+                .map(Printable::line)
+                .toList();
     }
 
     private void print(Bug bug, PrintWriter out) {

@@ -16,10 +16,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Gives each campaign of a night its [Turn]. The runs of each have a fixed order, of fresh seeds and of the plans and seeds that failed in
 /// earlier nights. So the number of finished runs in the [Ledger] says where an interrupted night goes on. Use an instance once.
@@ -27,9 +31,12 @@ final class NightRun {
     /// How long a stopped night waits for its current run. CI systems kill a job about ten seconds after SIGTERM.
     private static final Duration STOPPING = Duration.ofSeconds(5);
 
+    private static final int MAX_PROGRESS_LINES = 50;
+
     private final Cancellation stop = new Cancellation();
     private final Suite suite;
     private final PrintWriter out;
+    private final PrintWriter details;
     private final String night;
     private final Shard shard;
     private final Violations violations;
@@ -37,23 +44,27 @@ final class NightRun {
     private final Path results;
     private final NightTriage triage;
     private final BoardSearch boards;
+    private volatile @Nullable Turn currentTurn;
 
+    /// @param details for the lines that the short output leaves to the pages
     /// @param publisher shows the unfinished night
     NightRun(
             Suite suite,
             Path results,
             PrintWriter out,
+            PrintWriter details,
             Progress begun,
             Shard shard,
             Consumer<Progress> publisher) {
         this.suite = suite;
         this.out = out;
+        this.details = details;
         this.shard = shard;
         this.night = begun.night().night();
         this.violations = new Violations(begun, suite.known().keySet(), results, out);
         this.ledger = new Ledger(begun, violations, results, stop, publisher);
         this.results = results;
-        this.triage = new NightTriage(violations, suite, results, out);
+        this.triage = new NightTriage(violations, suite, results, details);
         this.boards = new BoardSearch(violations, results, out);
     }
 
@@ -70,7 +81,7 @@ final class NightRun {
         stop.onCancel(() -> givingUp.cancelAfter(STOPPING));
         Thread.ofPlatform().name("night").start(campaigns);
         try {
-            return campaigns.get();
+            return awaitAndShowProgress(campaigns);
         } catch (CancellationException abandoned) {
             return ledger.close();
         } catch (ExecutionException e) {
@@ -85,6 +96,21 @@ final class NightRun {
             }
         } finally {
             stop();
+        }
+    }
+
+    /// Waits for the campaigns, and says from time to time which one is running.
+    private Progress awaitAndShowProgress(FutureTask<Progress> campaigns)
+            throws InterruptedException, ExecutionException {
+        long seconds = Math.max(60, suite.budget().toSeconds() / MAX_PROGRESS_LINES);
+        while (true) {
+            try {
+                return campaigns.get(seconds, TimeUnit.SECONDS);
+            } catch (TimeoutException stillRunning) {
+                Optional.ofNullable(currentTurn)
+                        .map(Turn::describeProgress)
+                        .ifPresent(out::println);
+            }
         }
     }
 
@@ -139,6 +165,7 @@ final class NightRun {
                 SeedOrder.of(withSeeds, Nights.firstSeed(night, shard), findLastSkipped(campaign));
         Turn turn = new Turn(campaign, ledger, seeds, share, stop);
         ledger.begin(turn.counts());
+        currentTurn = turn;
         return turn;
     }
 
@@ -190,12 +217,13 @@ final class NightRun {
             case TEST -> throw new IllegalStateException("the tests of a campaign are not listed");
             case SIM -> new SimulatedRuns(violations, triage).search(turn);
             case PLANS ->
-                    new StoredPlans(violations, triage, results, out)
+                    new StoredPlans(violations, triage, results, details)
                             .search(turn, findLastSkipped(turn.campaign()));
             case RUN ->
                     new RecordedRuns(turn, triage, violations, environment, results, out).search();
             case EXPLORE ->
-                    new ExploredRuns(violations, triage, results, night, shard, out).search(turn);
+                    new ExploredRuns(violations, triage, results, night, shard, details)
+                            .search(turn);
             case SCOREBOARD, BOARD -> boards.search(turn);
         }
     }

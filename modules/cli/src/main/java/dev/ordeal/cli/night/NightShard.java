@@ -80,11 +80,7 @@ record NightShard(Night night, SortedMap<String, JsonNode> searches) {
             night.listRemarks()
                     .forEach(remark -> out.printf("shard %s, %s%n", shard, Printable.line(remark)));
             out.printf("shard %s: %s%n", shard, Printable.line(night.sentence()));
-            codes.add(
-                    Stream.of(ExitCode.values())
-                            .filter(code -> code.number() == night.exitCode())
-                            .findFirst()
-                            .orElse(ExitCode.FAILED));
+            codes.add(exitCodeOf(night));
         }
         ExitCode worst = ExitCode.worst(codes);
         if (campaign.missing().isEmpty()) {
@@ -93,6 +89,13 @@ record NightShard(Night night, SortedMap<String, JsonNode> searches) {
                     worst, Collections.frequency(codes, worst), codes.size());
         }
         return worst;
+    }
+
+    static ExitCode exitCodeOf(Night night) {
+        return Stream.of(ExitCode.values())
+                .filter(code -> code.number() == night.exitCode())
+                .findFirst()
+                .orElse(ExitCode.FAILED);
     }
 
     /// A violation is new if it is new to any shard, and gone only if no shard has seen it.

@@ -13,6 +13,7 @@ import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.cli.terminal.ResultsOption;
 import dev.ordeal.cli.terminal.ShardOption;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.descriptions.fetch.Commands;
 import dev.ordeal.nemesis.system.DescriptionFiles;
@@ -115,6 +116,7 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
         }
     }
 
+    @Mixin private VerboseOption verbose;
     @Mixin private ShardOption shard;
     @Mixin private ResultsOption results;
     @Mixin HostsOption hosts;
@@ -150,7 +152,12 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
             NightReport report = carryOut(suite, text, preparations, writes, stop);
             Night night = report.night();
             writeUnlessDiskIsFull(() -> writeShard(night, text));
-            report.print(out());
+            report.reportToGitHub(out());
+            if (verbose.showsLists(out())) {
+                report.print(out());
+            } else {
+                report.printBriefly(out());
+            }
             if (night.hasEnded()) {
                 writeUnlessDiskIsFull(() -> deleteOldResults(suite, night));
             }
@@ -257,6 +264,7 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
                         writes.shorten(suite),
                         results.folder(),
                         out(),
+                        verbose.forDetails(out()),
                         begun,
                         shard.orWhole(),
                         progress -> nights.publishUnfinished(progress, suite, preparations));

@@ -184,6 +184,14 @@ final class Turn {
         return earlierSeconds + (System.nanoTime() - beganNanos) / 1e9;
     }
 
+    /// Says how long the campaign will still take. Any thread may call it.
+    String describeProgress() {
+        double minutes = Math.ceil((share.limitSeconds() - seconds()) / 60);
+        return minutes > 0
+                ? "%s: running, for at most %s min more".formatted(campaign.name(), (long) minutes)
+                : campaign.name() + ": its time is up; finishing the current run";
+    }
+
     double secondsLeft() {
         return share.seconds() - seconds();
     }

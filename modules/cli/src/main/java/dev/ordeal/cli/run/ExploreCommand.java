@@ -237,8 +237,11 @@ public final class ExploreCommand extends OrdealCommand {
                             + EnvironmentFailures.describeShortage(e));
             return ExitCode.VIOLATED.number();
         }
-        SearchText.print(summary, messages);
+        printer.printSummary(summary);
         known.notes().forEach(note -> messages.println("note: " + Printable.line(note)));
+        if (!record.showsLists()) {
+            messages.println("search report: " + SearchPage.file(directory.path()));
+        }
         messages.println(resume.toLine());
         shard.write(
                 "explore",

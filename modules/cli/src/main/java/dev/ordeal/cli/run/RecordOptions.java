@@ -3,6 +3,7 @@ package dev.ordeal.cli.run;
 import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.cli.terminal.ResultsOption;
 import dev.ordeal.cli.terminal.SystemLine;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.nemesis.system.Download;
 import dev.ordeal.nemesis.system.Downloaded;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -31,11 +32,7 @@ final class RecordOptions {
             description = "Print only JSON on standard output: the verdict as one object.")
     private boolean json;
 
-    @Option(
-            names = "--verbose",
-            description =
-                    "Print the full report of a violation: events, messages, checks and faults.")
-    private boolean verbose;
+    @Mixin private VerboseOption verbose;
 
     @Option(
             names = "--keep",
@@ -58,7 +55,11 @@ final class RecordOptions {
     }
 
     boolean verbose() {
-        return verbose;
+        return verbose.isGiven();
+    }
+
+    boolean showsLists() {
+        return verbose.showsLists(messages());
     }
 
     boolean keepsNodeData() {
@@ -68,7 +69,7 @@ final class RecordOptions {
     /// Prints a violation, and what to do with it.
     void printViolation(JudgedRun judged, RunDirectory run) {
         PrintWriter messages = messages();
-        messages.print(verbose ? judged.text() : judged.brief());
+        messages.print(verbose() ? judged.text() : judged.brief());
         if (judged.report() != null) {
             messages.println("report: " + run.report());
         }

@@ -8,6 +8,7 @@ import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.cli.terminal.ResultsOption;
 import dev.ordeal.cli.terminal.RunPath;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.search.regression.Regression;
@@ -65,6 +66,7 @@ public final class RetestCommand extends OrdealCommand {
     private @Nullable String system;
 
     @Mixin private RetestOptions options;
+    @Mixin private VerboseOption verbose;
     @Mixin private ResultsOption results;
     @Mixin HostsOption hosts;
     @Mixin private PluginsOption plugins;
@@ -87,7 +89,7 @@ public final class RetestCommand extends OrdealCommand {
                         options.retest(finding.getValue(), results.folder(), cancellation, out());
                 result.finding()
                         .ifPresent(found -> out().println("report: " + found.judged().report()));
-                if (result.syscalls() > 0) {
+                if (result.syscalls() > 0 && verbose.showsLists(out())) {
                     out().printf(Locale.ROOT, "system calls: %,d%n", result.syscalls());
                 }
                 out().println(Secrets.KNOWN.masked(result.sentence()));

@@ -110,7 +110,7 @@ public final class RunCommand extends OrdealCommand {
                 "register: read, write and compare-and-set independent registers",
                 "append: append to lists, and read them; at the end every list is read",
                 "kv: read, write, compare-and-set, delete, increment and append to keys of a store",
-                "sus: in each round, several clients declare a list, and one of the lists is decided",
+                "sus: consensus: in each round, several clients propose a list, and exactly one is decided",
                 "set: add to sets, and read them; at the end every set is read from every node",
                 "queue: enqueue and dequeue; at the end the queues are emptied",
                 "lock: acquire and release locks; some clients hold one longer than its lease",
@@ -198,7 +198,7 @@ public final class RunCommand extends OrdealCommand {
             names = "--seed",
             paramLabel = "N",
             description =
-                    "The seed of the plan. The same seed plans the same operations and faults at the same times. Default: random.")
+                    "The random seed. The same seed plans the same operations and faults at the same times. Default: random.")
     private @Nullable Long seed;
 
     @Option(
@@ -206,7 +206,7 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "N[..M]",
             converter = Seeds.Reader.class,
             description =
-                    "Run once for each seed: sequentially, or on all cores in simulation. Prints a table of the runs, and exits with the worst exit code. Each entry of --faults must have a strike that counts in at least one run. --json prints one line per run, and one for the runs that never started.")
+                    "Run once for each seed: sequentially, or on all cores in simulation. It exits with the worst exit code. Each entry of --faults must take effect in at least one run. --json prints one line per run, and one for the runs that never started.")
     private @Nullable Seeds seeds;
 
     @Option(names = "--keep-going", description = "With --seeds: continue after a violation.")
@@ -275,7 +275,7 @@ public final class RunCommand extends OrdealCommand {
                 "docker: in containers.",
                 "ssh: on the hosts of --hosts.",
                 "attach: they are already running.",
-                "sim: a deterministic simulation of a system that is written for it, as ordeal-raft is. A seed repeats the run byte for byte.",
+                "sim: a deterministic simulator for systems that are written for it, such as ordeal-raft. A seed repeats the run byte for byte.",
                 "simulation, or virtual: a deterministic simulation of unmodified programs (Linux).",
                 "one-jvm: the same for Java programs, all in one JVM. It is faster, but only emulates processes.",
                 "jvms: like virtual, but all nodes are at 127.0.0.1, each with its own ports.",
@@ -352,12 +352,15 @@ public final class RunCommand extends OrdealCommand {
             return ExitCode.VALID.number();
         }
         Seeds ofShard = shard.of(range, Seeds::of);
+        SeriesPrinter printer =
+                new SeriesPrinter(record, formatSeriesCommand(ofShard), ofShard.count());
         // The machine of another shard may have the faults, so a shard only counts its runs as
         // "not run".
         SeveralRuns runs =
                 new SeveralRuns(
                         record,
                         this,
+                        printer,
                         keepGoing,
                         shard.isGiven()
                                 ? sessionOptions().adapting(LiveClusters::requireFaults)
@@ -367,15 +370,21 @@ public final class RunCommand extends OrdealCommand {
         if (record.json()) {
             results.notRun().ifPresent(out()::println);
         }
-        ExitCode worst =
-                shard.isGiven()
-                        ? SeveralResults.printShard(results, record.messages())
-                        : SeveralResults.print(List.of(results), record.messages());
+        ExitCode worst = printer.printEnd(results, /* isWhole= */ !shard.isGiven());
         String command = String.join(" ", listTypedArguments(LOCAL));
         Map<String, Object> work = Map.of("command", command, "seeds", range);
         String title = "run-%s-%s-%s".formatted(first.title(), range.first(), range.last());
         shard.write("run", work, results, record.results(), title, record.messages());
         return worst.number();
+    }
+
+    private String formatSeriesCommand(Seeds range) {
+        return "%s --seeds %s..%s%s"
+                .formatted(
+                        PluginsOption.formatCommand(listTypedArguments(Set.of())),
+                        range.first(),
+                        range.last(),
+                        keepGoing ? " --keep-going" : "");
     }
 
     /// Builds the command with which a worker runs the seed `number`.

@@ -7,10 +7,13 @@ import dev.ordeal.results.record.Inevitability;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.search.guided.Exploration;
+import dev.ordeal.search.guided.SearchSummary;
 import dev.ordeal.search.triage.Confirmed;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.NextSteps;
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 
 /// Shows a search on the terminal while it runs.
@@ -22,6 +25,7 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
 
     private final PrintWriter messages;
     private final ProgressLine line;
+    private final List<String> heldBack = new ArrayList<>();
     private boolean hasFound;
 
     SearchPrinter(RecordOptions record, boolean keepGoing) {
@@ -69,6 +73,24 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
     public void note(String sentence) {
         line.close();
         messages.println(Secrets.KNOWN.masked(Printable.line(sentence)));
+    }
+
+    @Override
+    public void remark(String sentence) {
+        if (record.showsLists()) {
+            note(sentence);
+        } else {
+            heldBack.add(sentence);
+        }
+    }
+
+    /// Prints what the search has tested and found.
+    void printSummary(SearchSummary summary) {
+        if (record.showsLists()) {
+            SearchText.print(summary, messages);
+        } else {
+            SearchText.printBriefly(summary, heldBack, messages);
+        }
     }
 
     @Override

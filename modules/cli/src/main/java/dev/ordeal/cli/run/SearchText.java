@@ -2,14 +2,17 @@ package dev.ordeal.cli.run;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.results.report.text.BriefLines;
 import dev.ordeal.search.guided.Discovery;
 import dev.ordeal.search.guided.Reach;
 import dev.ordeal.search.guided.SearchSummary;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.PrintWriter;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,6 +28,7 @@ final class SearchText {
     /// Fewer tries say nothing about whether coverage still grows: some are surveys, and each finds new behaviours.
     private static final int MIN_TRIES_OF_CURVE = 10;
 
+    private static final int BRIEF_LINES = 6;
     private static final int MAX_GOALS = 8;
 
     private SearchText() {}
@@ -39,36 +43,73 @@ final class SearchText {
                 : String.format(Locale.ROOT, "%.1f virtual seconds", seconds);
     }
 
-    static void print(SearchSummary summary, PrintWriter out) {
-        out.printf(
-                "Tries: %s in %s: %s valid, %s violated, %s undecided, %s failed%n",
-                summary.tries(),
-                virtualTime(summary.virtualNanos()),
-                summary.count(ExitCode.VALID),
-                summary.count(ExitCode.VIOLATED),
-                summary.count(ExitCode.UNDECIDED),
-                summary.count(ExitCode.FAILED));
-        summary.syscallsInWords().ifPresent(out::println);
-        summary.doubts().stream()
-                .limit(MOST_DOUBTS)
-                .forEach(doubt ->
-                        out.printf(
-                                "  %s without a verdict, such as %s: %s%n",
-                                doubt.tries() + (doubt.tries() == 1 ? " try" : " tries"),
-                                doubt.plan(),
-                                Printable.line(doubt.cause())));
+    /// Prints the short form: the counts, the bugs, and what was left out.
+    ///
+    /// @param remarks the notes and excuses that were held back during the search
+    static void printBriefly(SearchSummary summary, List<String> remarks, PrintWriter out) {
+        out.println(describeTries(summary));
+        listFindings(summary).forEach(out::println);
+        BriefLines lines = new BriefLines(BRIEF_LINES);
+        lines.addSome(listKnown(summary), 2, "known bug");
+        if (summary.tries() > 0) {
+            summary.addRowsTo(lines);
+        }
+        lines.addSome(listDoubts(summary), 2, "undecided case");
+        int excuses = (int) remarks.stream().filter(ExcuseQuotes::isQuote).count();
+        lines.count(excuses, ExcuseQuotes.NOUN);
+        lines.count(remarks.size() - excuses, "note");
+        lines.toList().forEach(out::println);
+    }
+
+    private static String describeTries(SearchSummary summary) {
+        return "Tries: %s in %s: %s valid, %s violated, %s undecided, %s failed"
+                .formatted(
+                        summary.tries(),
+                        virtualTime(summary.virtualNanos()),
+                        summary.count(ExitCode.VALID),
+                        summary.count(ExitCode.VIOLATED),
+                        summary.count(ExitCode.UNDECIDED),
+                        summary.count(ExitCode.FAILED));
+    }
+
+    private static List<String> listDoubts(SearchSummary summary) {
+        return summary.doubts().stream()
+                .map(doubt ->
+                        "  %s without a verdict, such as %s: %s"
+                                .formatted(
+                                        doubt.tries() + (doubt.tries() == 1 ? " try" : " tries"),
+                                        doubt.plan(),
+                                        Printable.line(doubt.cause())))
+                .toList();
+    }
+
+    private static List<String> listFindings(SearchSummary summary) {
+        List<String> lines = new ArrayList<>();
         for (List<Discovery> bug : Discovery.byBug(summary.discoveries())) {
             if (bug.size() > 1) {
-                out.printf(
-                        "  one bug in %s findings, which damage %s:%n",
-                        bug.size(), Printable.line(bug.getFirst().damage()));
+                lines.add(
+                        "  one bug in %s findings, which damage %s:"
+                                .formatted(bug.size(), Printable.line(bug.getFirst().damage())));
             }
             String indent = bug.size() > 1 ? "    " : "  ";
             bug.forEach(found ->
-                    out.printf("%s%s: %s%n", indent, found.run(), Printable.line(found.label())));
+                    lines.add(indent + found.run() + ": " + Printable.line(found.label())));
         }
-        summary.known()
-                .forEach(found -> out.printf("  known: %s%n", Printable.line(found.label())));
+        return lines;
+    }
+
+    private static List<String> listKnown(SearchSummary summary) {
+        return summary.known().stream()
+                .map(found -> "  known: " + Printable.line(found.label()))
+                .toList();
+    }
+
+    static void print(SearchSummary summary, PrintWriter out) {
+        out.println(describeTries(summary));
+        summary.syscallsInWords().ifPresent(out::println);
+        listDoubts(summary).stream().limit(MOST_DOUBTS).forEach(out::println);
+        listFindings(summary).forEach(out::println);
+        listKnown(summary).forEach(out::println);
         boolean isApplication = !summary.bounds().grid().isEmpty();
         if (summary.tries() > 0) {
             summary.rows().forEach(row -> out.println(Printable.line(row)));

@@ -39,6 +39,12 @@ import org.jspecify.annotations.Nullable;
 record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<String> notes) {
     record Rest(ExitCode code, String why) {}
 
+    /// The verdict of a series.
+    ///
+    /// @param line the verdict with the counts of the runs
+    /// @param notRun a line for each reason why seeds were left out
+    record Total(ExitCode code, String line, List<String> notRun, List<Bound> bounds) {}
+
     static final String WHY_NOT = "whyNotRun";
 
     /// The user has named each seed, so each run that counts must be valid.
@@ -71,11 +77,6 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
     /// Prints the results of a whole search. It is undecided if a kind of fault took effect in none of its runs.
     static ExitCode print(List<SeveralResults> parts, PrintWriter out) {
         return print(parts, /* isWhole= */ true, out);
-    }
-
-    /// Prints the results of one shard. The kinds of faults that never struck there may have struck in another one.
-    static ExitCode printShard(SeveralResults part, PrintWriter out) {
-        return print(List.of(part), /* isWhole= */ false, out);
     }
 
     /// What the tested programs, or their logs, were to show, and did in no run.
@@ -159,7 +160,7 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
     }
 
     /// @param isWhole whether each kind of fault must have taken effect in these runs
-    private static ExitCode print(List<SeveralResults> parts, boolean isWhole, PrintWriter out) {
+    static ExitCode print(List<SeveralResults> parts, boolean isWhole, PrintWriter out) {
         List<Run> runs = parts.stream().flatMap(part -> part.runs.stream()).toList();
         if (!runs.isEmpty()) {
             RunTable.printSearch(runs, out);
@@ -168,6 +169,18 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
         Stream<String> notes = parts.stream().flatMap(part -> part.notes.stream());
         notes.distinct().forEach(note -> out.println("note: " + note));
         printExcuses(runs, out);
+        Total total = addUp(parts, isWhole);
+        total.notRun.forEach(out::println);
+        total.bounds.forEach(bound -> out.println(bound.toLine()));
+        out.println(total.line);
+        return total.code;
+    }
+
+    /// Concludes the verdict of a series.
+    ///
+    /// @param isWhole whether each kind of fault must have taken effect in these runs
+    static Total addUp(List<SeveralResults> parts, boolean isWhole) {
+        List<Run> runs = parts.stream().flatMap(part -> part.runs.stream()).toList();
 
         Map<ExitCode, Integer> counts = new EnumMap<>(ExitCode.class);
         runs.forEach(run -> counts.merge(code(run), 1, Integer::sum));
@@ -176,13 +189,14 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
         tested.forEach(run -> tally.count(code(run), 1));
 
         long notRun = 0;
+        List<String> reasons = new ArrayList<>();
         for (SeveralResults part : parts) {
             if (part.rest != null) {
                 long left = part.seeds - part.runs.size();
                 notRun += left;
                 tally.note(Conclusion.INTERRUPTED, part.rest.code == ExitCode.UNDECIDED)
                         .note(Conclusion.BROKEN, part.rest.code == ExitCode.FAILED);
-                out.println(String.format(Locale.ROOT, "%,d not run: %s", left, part.rest.why));
+                reasons.add(String.format(Locale.ROOT, "%,d not run: %s", left, part.rest.why));
             }
         }
         String missing =
@@ -195,9 +209,6 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
                 tally.note(Conclusion.NOT_EXERCISED, isWhole && !missing.isEmpty())
                         .conclusion(NEEDED)
                         .exitCode();
-        if (worst == ExitCode.VALID) {
-            listBounds(runs, tested).forEach(bound -> out.println(bound.toLine()));
-        }
         String sum =
                 Stream.of(ExitCode.VALID, ExitCode.VIOLATED, ExitCode.UNDECIDED, ExitCode.FAILED)
                         .map(code ->
@@ -208,7 +219,10 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
                                         label(code)))
                         .collect(Collectors.joining(", "));
         String end = missing.isEmpty() ? "" : "; " + missing;
-        out.println(String.format(Locale.ROOT, "%s: %s, %,d not run%s", worst, sum, notRun, end));
-        return worst;
+        return new Total(
+                worst,
+                String.format(Locale.ROOT, "%s: %s, %,d not run%s", worst, sum, notRun, end),
+                reasons,
+                worst == ExitCode.VALID ? listBounds(runs, tested) : List.of());
     }
 }

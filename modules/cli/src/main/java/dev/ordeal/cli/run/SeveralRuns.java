@@ -1,13 +1,10 @@
 package dev.ordeal.cli.run;
 
-import dev.ordeal.checker.history.Printable;
-import dev.ordeal.cli.results.RunTable;
 import dev.ordeal.cli.run.SeveralResults.Rest;
 import dev.ordeal.cli.terminal.Interrupt;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
-import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.report.files.RunSummary;
 import dev.ordeal.results.site.ResultsSite;
 import dev.ordeal.results.site.Run;
@@ -26,7 +23,6 @@ import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import java.io.PrintWriter;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -43,6 +39,7 @@ final class SeveralRuns implements Search.Listener<Run> {
     private final RunCommand command;
     private final boolean keepGoing;
     private final SessionOptions options;
+    private final SeriesPrinter printer;
     private final PrintWriter messages;
 
     private final List<Run> runs = new ArrayList<>();
@@ -54,7 +51,13 @@ final class SeveralRuns implements Search.Listener<Run> {
     private final Cancellation cancellation = new Cancellation();
 
     /// @param options those of each run; their adaptation refuses a run whose faults its cluster cannot inject
-    SeveralRuns(RecordOptions how, RunCommand command, boolean keepGoing, SessionOptions options) {
+    SeveralRuns(
+            RecordOptions how,
+            RunCommand command,
+            SeriesPrinter printer,
+            boolean keepGoing,
+            SessionOptions options) {
+        this.printer = printer;
         this.options = options.ofSearch().unlisted();
         this.how = how;
         this.command = command;
@@ -174,10 +177,11 @@ final class SeveralRuns implements Search.Listener<Run> {
     /// @throws RuntimeException if nothing was started; then there is no record
     private Run run(Scenario scenario, Executor executor) {
         String repeat = command.repeat(scenario.spec());
-        TerminalRun run = new TerminalRun(how, scenario, repeat, options);
+        TerminalRun run = printer.begin(scenario, repeat, options);
         String name = run.directory().path().getFileName().toString();
         try {
             JudgedRun judged = run.run(executor);
+            printer.keep(name, judged);
             return new Run(name, judged.summarize(run.directory()));
         } catch (RuntimeException e) {
             if (!Files.exists(run.directory().path()) || EnvironmentFailures.isShortage(e)) {
@@ -194,7 +198,7 @@ final class SeveralRuns implements Search.Listener<Run> {
         if (host == null && System.nanoTime() - nextListingNanos >= 0) {
             listRuns();
         }
-        print(run, host);
+        printer.print(run, directoryOf(run), host);
         ExitCode code = SeveralResults.code(run);
         failuresInARow = code == ExitCode.FAILED ? failuresInARow + 1 : 0;
         if (interrupted) {
@@ -205,22 +209,5 @@ final class SeveralRuns implements Search.Listener<Run> {
             rest = new Rest(code, "the last %s runs failed".formatted(failuresInARow));
         }
         return rest == null;
-    }
-
-    private void print(Run run, @Nullable String host) {
-        RunSummary summary = run.summary();
-        Path record = directoryOf(run).path();
-        Object place = host == null ? record : host + ":" + record.toAbsolutePath();
-        messages.printf(
-                "seed %s: %s: %s%n",
-                summary.seed(), summary.verdict(), Secrets.KNOWN.masked(summary.sentence()));
-        if (host == null && SeveralResults.code(run) == ExitCode.VIOLATED) {
-            List<String> notes = new RunDirectory(record).facts().reservations();
-            notes.forEach(note -> messages.println("  note: " + Printable.line(note)));
-        }
-        messages.println("  record: " + place);
-        if (how.json()) {
-            how.out().println(RunTable.json(run));
-        }
     }
 }

@@ -40,11 +40,21 @@ final class TerminalRun {
     /// @param repeat the command line that repeats the run
     /// @param options the session's options, to which this adds the command line and the terminal's listeners
     TerminalRun(RecordOptions terminal, Scenario scenario, String repeat, SessionOptions options) {
+        this(terminal, scenario, repeat, options, terminal.messages());
+    }
+
+    /// The same with a writer for its progress.
+    TerminalRun(
+            RecordOptions terminal,
+            Scenario scenario,
+            String repeat,
+            SessionOptions options,
+            PrintWriter progressOut) {
         this.terminal = terminal;
         this.scenario = scenario;
         this.repeat = repeat;
         PrintWriter messages = terminal.messages();
-        ProgressLine line = new ProgressLine(messages);
+        ProgressLine line = new ProgressLine(progressOut);
         String seed = "seed " + scenario.spec().seed() + " ";
         this.progress = line;
         this.session =
@@ -55,7 +65,7 @@ final class TerminalRun {
                                 .withNotes(note -> printNote(messages, note))
                                 .withProgress(state -> line.printIfDue(seed + state))
                                 .watchedBy((time, runner, waitsFor) ->
-                                        new LiveLine(time, runner, waitsFor, messages)::close));
+                                        new LiveLine(time, runner, waitsFor, progressOut)::close));
         // logback-ordeal.xml reads this once, so the first of several runs has the log of all.
         System.setProperty("ordeal.tool.log", session.directory().toolLog().toString());
     }
@@ -83,6 +93,7 @@ final class TerminalRun {
                                 interrupt::cancel,
                                 terminal.messages());
         try (handler) {
+            announce(repeat);
             JudgedRun judged = run(Executor.of(scenario, interrupt));
             printVerdict(note.apply(judged).map(judged::withNote).orElse(judged));
             return judged.exitCode();
@@ -102,14 +113,17 @@ final class TerminalRun {
         }
     }
 
-    /// Announces the run, and lets the executor record and judge it. After a valid run it deletes the data of the nodes, unless the
-    /// user keeps it.
-    JudgedRun run(Executor executor) {
-        terminal.messages().println(repeat);
+    /// Prints a command line, and what the run tests.
+    void announce(String command) {
+        terminal.messages().println(command);
         terminal.announceSystem(scenario.spec());
         if (scenario.spec().cluster() != ClusterKind.DOCKER) {
             Systems.named(scenario.spec().system()).ifPresent(terminal::announceDownload);
         }
+    }
+
+    /// Lets the executor record and judge the run. After a valid run it deletes the data of the nodes, unless the user keeps it.
+    JudgedRun run(Executor executor) {
         JudgedRun judged;
         try (progress) {
             judged = executor.record(session);
@@ -123,7 +137,11 @@ final class TerminalRun {
     private void printVerdict(JudgedRun judged) {
         PrintWriter out = terminal.out();
         if (terminal.json() || judged.judgement().violated().isEmpty()) {
-            judged.print(out, terminal.json());
+            if (terminal.json() || terminal.showsLists()) {
+                judged.print(out, terminal.json());
+            } else {
+                judged.printBriefly(out, directory());
+            }
             return;
         }
         terminal.printViolation(judged, directory());

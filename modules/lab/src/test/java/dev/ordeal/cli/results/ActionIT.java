@@ -67,6 +67,7 @@ final class ActionIT {
     private static String runStep(Path directory, String name, Map<String, String> variables)
             throws Exception {
         ProcessBuilder step = new ProcessBuilder(HOME.resolve("dist/action").toString(), name);
+        step.environment().put("ORDEAL_VERBOSE", "1");
         step.environment().putAll(variables);
         step.environment().put("RUNNER_TEMP", runner.toString());
         step.environment().put("INPUT_SUITE", "suite.yaml");

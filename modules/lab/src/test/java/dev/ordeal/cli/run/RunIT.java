@@ -357,8 +357,9 @@ final class RunIT {
         command.add(Main.class.getName());
         command.addAll(arguments);
         command.addAll(List.of("--results", results.toString()));
-        return new ProcessBuilder(command)
-                .redirectErrorStream(true)
+        ProcessBuilder tool = new ProcessBuilder(command);
+        tool.environment().put("ORDEAL_VERBOSE", "1");
+        return tool.redirectErrorStream(true)
                 .redirectOutput(results.resolve("said").toFile())
                 .start();
     }

@@ -38,6 +38,7 @@ final class FullDiskIT {
                         "-Dlogback.configurationFile=logback-ordeal.xml",
                         "-jar",
                         NewJvm.ORDEAL_JAR.toString());
+        shell.environment().put("ORDEAL_VERBOSE", "1");
         return NewJvm.outputOf(
                 shell.directory(directory.toFile()).redirectErrorStream(true).start());
     }

@@ -51,7 +51,12 @@ public final class Exploration {
 
         /// Takes the first quote of each kind of excused evidence.
         default void excused(String quote) {
-            note(quote);
+            remark(quote);
+        }
+
+        /// Takes a note that can wait until the end, and that the page of the search has too.
+        default void remark(String sentence) {
+            note(sentence);
         }
 
         /// Whether the first new bug ends the search.
@@ -116,15 +121,14 @@ public final class Exploration {
         Optional<CorpusFile> corpus = CorpusFile.find(journal.initialCorpus());
         List<Surveys.Finished> keptSurveys =
                 corpus.map(stored -> stored.listKeptSurveys(space.base())).orElse(List.of());
+        page = SearchPageWriter.resuming(journal.directory(), results);
         if (!keptSurveys.isEmpty()) {
-            listener.note(
-                    "the programs are unchanged, so the surveys of the last search still hold");
+            remark("the programs are unchanged, so the surveys of the last search still hold");
         }
         plans = new GuidedPlans(this.space, keptSurveys);
-        page = SearchPageWriter.resuming(journal.directory(), results);
         page.namePlantedBug(space.base().bug());
         if (Files.exists(journal.initialCorpus())) {
-            listener.note(
+            remark(
                     corpus.map(stored -> stored.addPlansTo(plans.planner.corpus, space))
                             .orElseGet(() -> CorpusFile.explainRefusal(journal.initialCorpus())));
         }
@@ -139,6 +143,11 @@ public final class Exploration {
         if (nextIndex > 0) {
             plans.application().ifPresent(estimate::tick);
         }
+    }
+
+    private void remark(String sentence) {
+        page.addRemark(sentence);
+        listener.remark(sentence);
     }
 
     private void replay(Journal.Entry entry) {
@@ -297,7 +306,7 @@ public final class Exploration {
         StateSizes.Trial trial = plans.planner.sizes.findTrial(nextIndex).orElseThrow();
         journal.keepPlan(nextIndex, plans.plan(nextIndex));
         if (plans.isFirstRefusalLike(trial)) {
-            listener.note(
+            remark(
                     "no try will have %s, because they were refused in try %s: %s"
                             .formatted(trial.words(), nextIndex, result.refusal()));
         }
@@ -398,11 +407,11 @@ public final class Exploration {
             failWithLogs(index, seen);
         }
         if (index == 0) {
-            result.notes().forEach(note -> listener.note("note: " + note));
+            result.notes().forEach(note -> remark("note: " + note));
         }
         for (var advice : result.advice().entrySet()) {
             if (topicsOfAdvice.add(advice.getKey())) {
-                listener.note("note on try %s: %s".formatted(index, advice.getValue()));
+                remark("note on try %s: %s".formatted(index, advice.getValue()));
             }
         }
         for (String quote : result.excused()) {
@@ -412,7 +421,7 @@ public final class Exploration {
         }
         noteEpisodes(index, seen);
         if (plans.rulesOutNodeCount(index, result)) {
-            listener.note(
+            remark(
                     "no try will have --nodes %s, because %s: %s"
                             .formatted(
                                     plans.plan(index).spec().nodes(),
@@ -449,7 +458,7 @@ public final class Exploration {
         if (!knewRequests && plans.serial().filter(SerialSearch::knowsRequests).isPresent()) {
             Stream.ofNullable(bounds().serial())
                     .flatMap(serial -> serial.gapsInWords().stream())
-                    .forEach(listener::note);
+                    .forEach(listener::remark);
         }
         page.count(result.tested());
         if (page.isDue() || !line.discoveries().isEmpty()) {
@@ -472,11 +481,10 @@ public final class Exploration {
         if (measured.profile() != null
                 && !measured.profile().takesFreshKeys()
                 && !space.fixed().contains(Space.Part.KEYS)) {
-            listener.note(
-                    "note: a new key does not behave like the first ones, so episodes share those");
+            remark("note: a new key does not behave like the first ones, so episodes share those");
         }
         if (!measured.episodes().earlyEnd().isEmpty()) {
-            listener.note(
+            remark(
                     "note on try %s: %s. Its remaining episodes are planned again"
                             .formatted(index, measured.episodes().earlyEnd()));
         }

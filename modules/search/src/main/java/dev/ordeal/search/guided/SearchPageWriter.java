@@ -32,6 +32,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -54,6 +55,7 @@ final class SearchPageWriter {
     private final Path directory;
     private final Path results;
     private final Map<String, String> briefsById = new HashMap<>();
+    private final Set<String> remarks = new LinkedHashSet<>();
     private SearchPage.Tested tested = SearchPage.Tested.NONE;
     private @Nullable String doubt;
     private @Nullable String plantedBug;
@@ -85,6 +87,10 @@ final class SearchPageWriter {
 
     void namePlantedBug(@Nullable String bug) {
         plantedBug = bug;
+    }
+
+    void addRemark(String sentence) {
+        remarks.add(sentence);
     }
 
     void offer(List<NextStep> steps) {
@@ -215,7 +221,11 @@ final class SearchPageWriter {
                         grid(summary),
                         bounds(summary),
                         summary.curve(),
-                        new SummaryRows(summary, Integer.MAX_VALUE).lines(),
+                        Stream.concat(
+                                        new SummaryRows(summary, Integer.MAX_VALUE)
+                                                .lines().stream(),
+                                        remarks.stream())
+                                .toList(),
                         experiments(summary.account()))
                 .write(directory);
         if (hasEnded) {

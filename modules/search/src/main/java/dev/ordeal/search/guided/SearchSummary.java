@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.checker.Bound;
 import dev.ordeal.nemesis.fault.Upgrade;
+import dev.ordeal.results.report.text.BriefLines;
 import dev.ordeal.search.Tally;
 import dev.ordeal.search.Tally.Conclusion;
 import dev.ordeal.search.experiment.Account;
@@ -182,6 +183,11 @@ public record SearchSummary(
     /// What it has tested and what is left, in a few lines for a terminal or a night.
     public List<String> rows() {
         return new SummaryRows(this, SummaryRows.MAX_ON_SCREEN).lines();
+    }
+
+    /// Adds the most important of its [rows][#rows] to the short output.
+    public void addRowsTo(BriefLines lines) {
+        new SummaryRows(this, SummaryRows.MAX_ON_SCREEN).addBriefly(lines);
     }
 
     /// An anomaly that is still open, or a check that was never evaluated. Findings do not make up for either.

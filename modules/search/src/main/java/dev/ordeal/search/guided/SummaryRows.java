@@ -1,6 +1,8 @@
 package dev.ordeal.search.guided;
 
+import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.results.report.text.BriefLines;
 import dev.ordeal.search.experiment.Account;
 import dev.ordeal.search.experiment.Account.Topic;
 import dev.ordeal.search.experiment.ListedExperiment;
@@ -9,6 +11,7 @@ import dev.ordeal.search.experiment.ListedExperiment.State;
 import dev.ordeal.search.experiment.Sighting;
 import dev.ordeal.search.serial.SerialSummary;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -55,7 +58,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                                     ? "; the survey will add more"
                                     : ""));
         }
-        lines.add("Faults: " + (faults(true).isEmpty() ? "none" : String.join(", ", faults(true))));
+        lines.add(describeFaults());
         notTried().ifPresent(lines::add);
         names("Faults that were off: ", bounds.faultsOff()).ifPresent(lines::add);
         lines.addAll(bounds.state().lines());
@@ -69,18 +72,11 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                                         .formatted(
                                                 account.unlisted().isEmpty() ? "about" : "at least",
                                                 time)));
-        lines.addAll(
-                first(
-                        "Unconfirmed: ",
-                        account.anomalies(Sighting.Status.UNCONFIRMED).stream()
-                                .map(Sighting::sentence)
-                                .toList()));
+        lines.addAll(first("", listUnconfirmed()));
         if (summary.discoveries().isEmpty()) {
             account.findBound().ifPresent(bound -> lines.add(bound.toLine()));
         }
-        // A grave bug may be among these, so none is left to the page.
-        account.remarksOn(Topic.HIDDEN)
-                .forEach(hidden -> lines.add("Hidden, because it is " + hidden));
+        lines.addAll(listHidden());
         if (serial != null) {
             lines.addAll(first("", serial.gapsInWords()));
             names("Ignored, because they differ between equal serial runs: ", serial.noise())
@@ -91,6 +87,57 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
             summary.boundsOfTries().forEach(bound -> lines.add(bound.toLine()));
         }
         return lines;
+    }
+
+    /// Adds the few rows that the short output has, and counts what the others would say.
+    void addBriefly(BriefLines lines) {
+        SearchBounds bounds = summary.bounds();
+        SerialSummary serial = bounds.serial();
+        if (serial != null) {
+            lines.add(serial.headline());
+        }
+        String progress = progress(bounds);
+        if (!progress.isEmpty()) {
+            lines.add("Planned experiments done: " + progress);
+        }
+        listHidden().forEach(lines::add);
+        lines.addSome(listUnconfirmed(), 2, "unconfirmed finding");
+        if (!summary.discoveries().isEmpty()) {
+            return;
+        }
+        lines.addSome(List.of(describeFaults()), 1, "list of faults");
+        lines.addSome(notTried().stream().toList(), 2, "list of what was not tried");
+        lines.addSome(
+                Stream.concat(
+                                summary.account().findBound().stream(),
+                                summary.boundsOfTries().stream())
+                        .map(Bound::toLine)
+                        .toList(),
+                2,
+                "bound");
+        lines.count(bounds.faultsOff().size(), "disabled fault");
+        lines.count(Collections.frequency(summary.milestones().values(), false), "unreached goal");
+        if (serial != null) {
+            lines.count(serial.noise().size(), "ignored field");
+            lines.count(serial.notes().size(), "note");
+        }
+    }
+
+    private String describeFaults() {
+        return "Faults: " + (faults(true).isEmpty() ? "none" : String.join(", ", faults(true)));
+    }
+
+    private List<String> listUnconfirmed() {
+        return summary.account().anomalies(Sighting.Status.UNCONFIRMED).stream()
+                .map(sighting -> "Unconfirmed: " + sighting.sentence())
+                .toList();
+    }
+
+    /// Lists the anomalies that the user has accepted. A grave bug may be among them, so none is left to the page.
+    private List<String> listHidden() {
+        return summary.account().remarksOn(Topic.HIDDEN).stream()
+                .map("Hidden, because it is "::concat)
+                .toList();
     }
 
     /// `races 12/40, first pass 31/164, about 5m left`; empty if the search has no experiments.

@@ -9,6 +9,7 @@ import dev.ordeal.checker.Titles;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.checker.reach.TestedMistake;
 import dev.ordeal.results.report.words.Descriptions;
 import java.time.Duration;
 import java.util.Comparator;
@@ -44,6 +45,16 @@ public final class Findings {
     public static String describeLimits(Judgement judgement) {
         return MistakeTable.describeLeftOut(judgement)
                 + (judgement.wasCutShort() ? "; but the run was cut short" : "");
+    }
+
+    /// Replaces the untested mistakes in the sentence of a valid run by their number, for a reader who has just seen them.
+    public static String shortenLimits(String sentence, Judgement judgement) {
+        long leftOut = judgement.mistakes().stream().filter(TestedMistake::isLeftOut).count();
+        return leftOut == 0
+                ? sentence
+                : sentence.replace(
+                        MistakeTable.describeLeftOut(judgement),
+                        "; %s could not be tested".formatted(Plural.of(leftOut, "mistake")));
     }
 
     /// Returns the findings of all checks except `assumptions`.

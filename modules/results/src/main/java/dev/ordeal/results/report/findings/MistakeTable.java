@@ -1,6 +1,8 @@
 package dev.ordeal.results.report.findings;
 
+import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.toList;
 
 import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.Finding;
@@ -10,16 +12,33 @@ import dev.ordeal.checker.reach.TestedMistake;
 import dev.ordeal.results.report.words.Descriptions;
 import dev.ordeal.results.report.words.TextTable;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// What a run has tested: each mistake that its checks exist to catch, with the number of its opportunities, or with the reason why
 /// it had none.
 public record MistakeTable(List<Row> rows) {
     public static final String HEADING = "Mistakes that the run could have caught";
 
+    /// One mistake, and how far it was tested.
+    ///
     /// @param sign whether the mistake was tested, left out, or is missing
-    record Row(String sign, String mistake, String result) {}
+    /// @param remedy the shortest useful text on a mistake that was not tested: how to test it, or else why it was not
+    /// @param isLeftOut whether the user's options should have tested it, but the system gave it no opportunity
+    public record Row(
+            String sign, String mistake, String result, String remedy, boolean isLeftOut) {
+        Row(String sign, String mistake, String result) {
+            this(sign, mistake, result, result.replaceFirst("^not tested: ", ""), false);
+        }
+
+        boolean isTested() {
+            return sign.equals("✓");
+        }
+    }
 
     /// Has no rows for a violated run, in which a mistake has shown.
     public static MistakeTable of(Judgement judgement) {
@@ -49,10 +68,18 @@ public record MistakeTable(List<Row> rows) {
                     mistake,
                     Descriptions.count(count) + (count == 1 ? " opportunity" : " opportunities"));
         }
-        String advice = tested.advice().isEmpty() ? "" : ": " + tested.advice();
-        return tested.unmet() == null
-                ? new Row("?", mistake, "no opportunity")
-                : new Row("–", mistake, "not tested: " + tested.unmet().whyNot() + advice);
+        if (tested.unmet() == null) {
+            return new Row(
+                    "?", mistake, "no opportunity", "the run gave it no chance to show", false);
+        }
+        String whyNot = tested.unmet().whyNot();
+        String advice = tested.advice();
+        return new Row(
+                "–",
+                mistake,
+                "not tested: " + whyNot + (advice.isEmpty() ? "" : ": " + advice),
+                advice.isEmpty() ? whyNot : advice,
+                tested.isLeftOut());
     }
 
     /// The row of a check that compares the nodes with each other, and counts that by itself.
@@ -81,6 +108,44 @@ public record MistakeTable(List<Row> rows) {
                         mistake,
                         compared.words(isAboutLogs ? Compared.Unit.INDEX : Compared.Unit.TERM)
                                 + " compared"));
+    }
+
+    /// Combines the tables of two runs. A mistake is tested if either run has tested it.
+    public MistakeTable plus(MistakeTable other) {
+        Map<String, Row> byMistake = new LinkedHashMap<>();
+        Stream.concat(rows.stream(), other.rows.stream())
+                .forEach(row ->
+                        byMistake.merge(
+                                row.mistake,
+                                row,
+                                (first, later) -> later.isTested() ? later : first));
+        return new MistakeTable(List.copyOf(byMistake.values()));
+    }
+
+    public long countTested() {
+        return rows.stream().filter(Row::isTested).count();
+    }
+
+    /// Returns a sentence for each remedy, with the first mistake that needs it. What the verdict counts as left out comes first,
+    /// and then what most mistakes need.
+    public List<String> describeUntested() {
+        return rows.stream()
+                .filter(row -> !row.isTested())
+                .collect(groupingBy(Row::remedy, LinkedHashMap::new, toList()))
+                .values()
+                .stream()
+                .sorted(
+                        Comparator.comparing((List<Row> group) -> !group.getFirst().isLeftOut)
+                                .thenComparingInt(group -> -group.size()))
+                .map(group ->
+                        "%s%s: %s"
+                                .formatted(
+                                        group.getFirst().mistake,
+                                        group.size() == 1
+                                                ? ""
+                                                : " (and %s more)".formatted(group.size() - 1),
+                                        group.getFirst().remedy))
+                .toList();
     }
 
     public List<String> lines() {
