@@ -16,7 +16,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// More time and strikes for a plan whose run has left [gaps][Gap]. The strikes come one at a time, with a rest
-/// before and after each, so that no fault hides another.
+/// before and after each, so that no fault hides another. They are all [required][RequiredStrikes], and the optional
+/// strikes of the plan get none of the added time.
 ///
 /// @param strikes their times count from the beginning of the extension
 /// @param catchUpPlaces the indexes of those strikes after which a node must [catch up][ProbePlan#catchUpStrikes]
@@ -63,7 +64,9 @@ public record Extension(List<Strike> strikes, long lengthNanos, List<Integer> ca
                         && gaps.stream()
                                 .anyMatch(gap -> hasCause(gap, Obstacle.Cause.NOT_OBSERVED));
         long rest = REST_NANOS.get(needsRest ? attempt : 0);
-        boolean isLoadLost = gaps.stream().anyMatch(Gap.Unanswered.class::isInstance);
+        // In real time, the run waits for missing answers without further faults.
+        boolean isLoadLost =
+                !isRealTime && gaps.stream().anyMatch(Gap.Unanswered.class::isInstance);
         List<RequestedFault> missing =
                 isLoadLost
                         ? requested
@@ -78,12 +81,11 @@ public record Extension(List<Strike> strikes, long lengthNanos, List<Integer> ca
                                 .max()
                                 .orElse(1);
         int count = missing.size() * strikesPerFault(spec.cluster(), attempt, choices);
-        long minNanos = isLoadLost ? Math.min(2 * spec.time().toNanos(), MAX_MAKE_UP_NANOS) : 0;
 
         SplittableRandom random = new SplittableRandom(spec.seed() * 31 + attempt).split();
         List<Strike> strikes = new ArrayList<>();
         long at = isRealTime ? 0 : rest;
-        for (int turn = 0; turn < count || at < minNanos; turn++) {
+        for (int turn = 0; turn < count; turn++) {
             RequestedFault entry = missing.get(turn % missing.size());
             List<Fault> variants =
                     spec.faults().stream()
@@ -107,9 +109,15 @@ public record Extension(List<Strike> strikes, long lengthNanos, List<Integer> ca
             strikes.add(new Strike(0, at, duration, fault, random.nextLong()));
             at += duration + rest;
         }
+        long lengthNanos = Math.max(at, isLoadLost ? computeMakeUpNanos(spec) : 0);
         return strikes.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Extension(strikes, at, catchUpPlaces));
+                : Optional.of(new Extension(strikes, lengthNanos, catchUpPlaces));
+    }
+
+    /// Returns how long a run goes on to make up for a load in which its clients got too few answers.
+    public static long computeMakeUpNanos(RunSpec spec) {
+        return Math.min(2 * spec.time().toNanos(), MAX_MAKE_UP_NANOS);
     }
 
     /// Selects the faults of two strikes for each mistake that has had no opportunity.

@@ -26,7 +26,7 @@ public final class Goals {
     private Goals() {}
 
     /// The same plan, in whose run each of these entries has to count. A run with an upgrade is not
-    /// extended for that, because the added strikes would miss the upgrade.
+    /// extended for that, because the added strikes would miss the upgrade. So it has no optional strikes either.
     ///
     /// @param faults the text of `--faults` from which the plan was drawn
     public static Scenario requesting(String faults, Scenario scenario) {
@@ -45,11 +45,12 @@ public final class Goals {
                                                 .filter(others::contains)
                                                 .toList()));
         requested(Upgrade.KIND, Upgrade.among(spec.faults())).ifPresent(entries::add);
-        return scenario.with(
-                scenario.plan()
-                        .requesting(
-                                new FaultRequests(
-                                        entries, /* mayAddStrikes= */ spec.upgradeFrom() == null)));
+        FaultRequests requests =
+                spec.upgradeFrom() == null
+                        ? new FaultRequests(
+                                entries, /* mayAddStrikes= */ true, spec.time().toNanos())
+                        : new FaultRequests(entries, /* mayAddStrikes= */ false);
+        return scenario.with(scenario.plan().requesting(requests));
     }
 
     /// The entries of a text of `--faults`, without those that stand for no fault.

@@ -20,7 +20,10 @@ public final class LoadPlan {
 
     private static final int MAX_EXTENSION_OPERATIONS = 100_000;
 
-    /// A cut extension lasts at least this long. A run has values for about twenty of them, and may need four minutes.
+    /// So many extensions get as many values as a plan. The later ones get a hundredth of that, so that the values fit into an int.
+    private static final int WIDE_EXTENSIONS = 20;
+
+    /// A cut extension lasts at least this long, because a run has values for only about 150 of them.
     private static final int MIN_EXTENSION_SECONDS = 12;
 
     /// So many extensions last only as long as the planned load, and the later ones at least for the other time.
@@ -40,8 +43,11 @@ public final class LoadPlan {
     ///
     /// @param part 1 for the first extension, 2 for the second
     public static List<Arrival> moreArrivals(RunSpec spec, int part) {
+        int lastValue =
+                Math.min(part, WIDE_EXTENSIONS) * VALUES
+                        + Math.max(0, part - WIDE_EXTENSIONS) * (VALUES / 100);
         return drawPlain(
-                spec.withTime(extensionTime(spec, part)), part * VALUES, spec.seed() * 31 - part);
+                spec.withTime(extensionTime(spec, part)), lastValue, spec.seed() * 31 - part);
     }
 
     /// How long one extension of the load lasts: the planned time, unless that has so many operations that drawing them would hold up

@@ -75,7 +75,7 @@ import org.jspecify.annotations.Nullable;
 /// The names of record components are the names of the fields, so a new component or kind of fault needs no change here. Increase
 /// [#VERSION] if an older Ordeal would misread the new form. [PlanMigration] converts the plans of older versions.
 public final class PlanJson {
-    static final int VERSION = 11;
+    static final int VERSION = 12;
 
     /// Injections whose names in plans differ from their class names.
     private static final Map<String, String> STORED_NAMES =
@@ -115,6 +115,7 @@ public final class PlanJson {
             JsonNode conditions,
             List<Delivery> deliveries,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<RequestedFault> requestedFaults,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) long optionalUntilNanos,
             List<Strike> strikes,
             List<Arrival> arrivals,
             @JsonInclude(JsonInclude.Include.NON_EMPTY) List<Episode> episodes,
@@ -383,6 +384,7 @@ public final class PlanJson {
                         ConditionsJson.tree(scenario.conditions()),
                         scenario.deliveries(),
                         plan.requests().entries(),
+                        plan.requests().optionalUntilNanos(),
                         plan.strikes(),
                         /* arrivals= */ List.of(),
                         plan.episodes(),
@@ -432,7 +434,10 @@ public final class PlanJson {
                             demands(it, spec.workload()),
                             it.finalReads,
                             it.episodes,
-                            new FaultRequests(it.requestedFaults, /* mayAddStrikes= */ false));
+                            new FaultRequests(
+                                    it.requestedFaults,
+                                    /* mayAddStrikes= */ false,
+                                    it.optionalUntilNanos));
             return new Scenario(
                             spec,
                             conditions,
@@ -490,6 +495,7 @@ public final class PlanJson {
             timing.putIfAbsent("endsAtRecovery", timing.booleanNode(false));
         }
         plan.putIfAbsent("requestedFaults", JSON.createArrayNode());
+        plan.putIfAbsent("optionalUntilNanos", plan.numberNode(0));
         plan.putIfAbsent("demands", JSON.createArrayNode());
         plan.putIfAbsent("generatedDemands", NullNode.instance);
         plan.putIfAbsent("rules", JSON.createObjectNode());

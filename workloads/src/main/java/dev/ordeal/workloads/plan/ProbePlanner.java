@@ -243,10 +243,15 @@ public final class ProbePlanner {
         }
     }
 
-    /// Returns the plan with probes. Call it when the plan has its [requests][Goals#requesting].
+    /// Returns the plan with probes, and with its [RequiredStrikes] first unless the user has set the pace. Call it when the plan has its [requests][Goals#requesting].
     ///
     /// @param hasFixedKeys whether the user allows no keys beyond those of the load
     public Scenario addProbes(FaultPace pace, boolean hasFixedKeys) {
+        Scenario probed = planProbes(pace, hasFixedKeys);
+        return pace.chosen() == null ? new RequiredStrikes(probed).moveToFront() : probed;
+    }
+
+    private Scenario planProbes(FaultPace pace, boolean hasFixedKeys) {
         if (mistakes.isEmpty()) {
             return scenario;
         }

@@ -490,7 +490,7 @@ final class SabotageTest {
     void aPlanOfVersionEightIsJudgedByTodaysRule(Sabotage sabotage) {
         Scenario plan = plan("register", "partition", 2);
         String text = PlanJson.write(plan.withStrikes(plan.strikes()));
-        Scenario old = PlanJson.read(text.replace("\"version\": 11", "\"version\": 8"));
+        Scenario old = PlanJson.read(text.replace("\"version\": 12", "\"version\": 8"));
 
         assertValid(runOnce(old, store -> {}));
         assertUndecided(runOnce(old, sabotage.spoil), sabotage.reason + "|never took effect");

@@ -55,6 +55,9 @@ public final class ToyStore implements Cluster {
     /// So many of the next injections do nothing, which their probes notice.
     public int duds;
 
+    /// How long killed nodes take to start again.
+    long restartNanos;
+
     boolean bypassesLinks;
 
     /// With [#bypassesLinks], the links still carry some traffic until this many partitions have been healed.
@@ -157,6 +160,15 @@ public final class ToyStore implements Cluster {
 
     @Override
     public CompletableFuture<Void> heal(Injection injection) {
+        if (restartNanos == 0 || !(injection instanceof Injection.Killed)) {
+            return healAtOnce(injection);
+        }
+        CompletableFuture<Void> started = new CompletableFuture<>();
+        time.after(restartNanos, () -> started.complete(null));
+        return started.thenCompose(up -> healAtOnce(injection));
+    }
+
+    private CompletableFuture<Void> healAtOnce(Injection injection) {
         if (applied.remove(injection)) {
             partitionsWithTraffic--;
             restartsUntilBroken -= injection instanceof Injection.Killed ? 1 : 0;

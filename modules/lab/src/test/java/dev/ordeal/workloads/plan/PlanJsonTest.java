@@ -200,7 +200,7 @@ final class PlanJsonTest {
     void writesReadableText() {
         assertThat(PlanJson.write(small()).lines())
                 .hasSizeLessThan(56)
-                .contains("{", "  \"version\": 11,", "    \"workload\": \"register\",")
+                .contains("{", "  \"version\": 12,", "    \"workload\": \"register\",")
                 .anyMatch(line ->
                         line.startsWith("    {\"id\": 1, \"atNanos\": ")
                                 && line.contains("\"fault\": \"kill ")
@@ -212,7 +212,7 @@ final class PlanJsonTest {
     void aPlanKeepsItsKindOfDiskAndOneOfVersionFourIsLenient() {
         Scenario strict = small().on(RunSpec.ClusterKind.VIRTUAL).withDisk(DiskKind.STRICT);
         String text = PlanJson.write(strict);
-        String older = text.replace("11,\n  \"disk\": \"strict\"", "4");
+        String older = text.replace("12,\n  \"disk\": \"strict\"", "4");
 
         assertThat(PlanJson.read(text).withSeed(7).withClients(3).disk())
                 .isEqualTo(DiskKind.STRICT);
@@ -244,7 +244,7 @@ final class PlanJsonTest {
         Scenario rewritten = PlanJson.read(PlanJson.write(PlanJson.read(dated).withSeed(7)));
         assertThat(rewritten.rules().settings().date()).isEqualTo("2031-05-06");
         assertThat(
-                        PlanJson.read(text.replace("\"version\": 11", "\"version\": 6"))
+                        PlanJson.read(text.replace("\"version\": 12", "\"version\": 6"))
                                 .rules()
                                 .settings()
                                 .date())
@@ -270,9 +270,9 @@ final class PlanJsonTest {
 
     static Stream<Arguments> bad() {
         return Stream.of(
-                arguments("\"version\": 11", "\"version\": 12", "version 12"),
-                arguments("\"version\": 11", "\"version\": 1", "version 1"),
-                arguments("\"version\": 11,", "", "does not begin with its version"),
+                arguments("\"version\": 12", "\"version\": 13", "version 13"),
+                arguments("\"version\": 12", "\"version\": 1", "version 1"),
+                arguments("\"version\": 12,", "", "does not begin with its version"),
                 arguments("\"register\"", "\"registre\"", "spec.workload: there is no workload"),
                 arguments("\"register\"", "null", "spec.workload: "),
                 arguments("\"nodes\": 3", "\"nodes\": 12", "spec: --nodes must be 1 to 9, not 12"),
@@ -355,7 +355,7 @@ final class PlanJsonTest {
                         new Arrival(5, 4, Operation.declare("round 1", List.of("a", "b"))));
         String old =
                 PlanJson.write(scenario.withArrivals(arrivals))
-                        .replace("\"version\": 11", "\"version\": 2")
+                        .replace("\"version\": 12", "\"version\": 2")
                         .replace("    \"stragglers\": 0.0,\n", "")
                         .replace(", \"moment\": null", "")
                         .replace("    \"system\": \"ordeal-raft\",\n", "")

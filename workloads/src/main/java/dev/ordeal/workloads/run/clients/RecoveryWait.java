@@ -98,6 +98,11 @@ public final class RecoveryWait {
         return delayedNanos;
     }
 
+    /// Returns for how long strikes have waited for probes until now, the current one included.
+    public long measureDelayNanos(long nowNanos) {
+        return delayedNanos + (delays > 0 ? nowNanos - delayedSinceNanos : 0);
+    }
+
     /// Whether the strikes wait for a probe at the moment.
     public boolean isDelayed() {
         return delays > 0;

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.run.load;
 
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.LoadPlan;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -11,31 +12,44 @@ import dev.ordeal.workloads.run.control.LoadTime;
 import dev.ordeal.workloads.run.control.Polling;
 import dev.ordeal.workloads.run.recording.Recorder;
 import dev.ordeal.workloads.run.strikes.Overtime;
+import dev.ordeal.workloads.run.strikes.RequiredFirst;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// A load of timed arrivals and strikes, which lasts for the planned time. On real nodes it goes on while strikes are late, for example
-/// because a node needed seconds to restart, and then for the [Overtime], if too few of them have counted.
+/// A load of timed arrivals and strikes, which lasts for the planned time. It goes on until the [required strikes][RequiredFirst] are
+/// over, and on real nodes then for the [Overtime], if too few of them have counted. A plan without optional strikes, such as a shrunk
+/// one, instead makes up for the time that its strikes have lost.
 final class TimedLoad implements Load {
-    /// The longest extension of the load for late strikes. The time that they have waited for probes does not count.
+    /// The longest extension of the load for the late strikes of a plan without optional ones. The time that they have waited for
+    /// probes does not count.
     private static final long MAX_LATENESS_NANOS = 60_000_000_000L;
 
+    /// The required strikes may take as long as this many starts of a node. Each of their steps has a limit of its own, too.
+    private static final int MAX_RESTARTS = 20;
+
+    private final Scenario scenario;
     private final RunSpec spec;
     private final Cluster cluster;
     private final Timetable timetable;
     private final Traffic traffic;
+    private final LoadTime time;
 
     /// Null unless the run is in real time, and may add strikes.
     private final @Nullable Overtime overtime;
 
+    /// Null until the load begins, and if the plan has no optional strikes.
+    private @Nullable RequiredFirst order;
+
     TimedLoad(Scenario scenario, Cluster cluster, Recorder recorder, Timetable timetable) {
+        this.scenario = scenario;
         this.spec = scenario.spec();
         this.cluster = cluster;
         this.timetable = timetable;
         this.traffic = timetable.traffic();
-        LoadTime time = new LoadTime(cluster.scheduler(), timetable.stop().loadOver());
+        this.time = new LoadTime(cluster.scheduler(), timetable.stop().loadOver());
         this.overtime =
                 Overtime.isAllowedIn(scenario)
                         ? new Overtime(
@@ -52,6 +66,10 @@ final class TimedLoad implements Load {
     public CompletableFuture<Void> run() {
         long plannedNanos = spec.time().toNanos();
         timetable.begin();
+        if (scenario.plan().requests().hasOptionalStrikes() && !cluster.isExact()) {
+            order = new RequiredFirst(scenario, traffic.recoveryWait(), time);
+            timetable.follow(order);
+        }
         var _ = cluster.scheduler().after(plannedNanos, this::finishOrExtend);
         return timetable
                 .run(() -> timetable.end(plannedNanos, /* otherRequests= */ 0))
@@ -90,12 +108,7 @@ final class TimedLoad implements Load {
         if (timetable.arePlannedFaultsOver()) {
             return !timetable.stop().loadOver().isDone() && !timetable.faultsLifted().isDone();
         }
-        long lateNanos = timetable.exceededNanos() - traffic.recoveryWait().delayedNanos();
-        // The time of a probe is only deducted when it is over, and it may wait for a majority that
-        // does not serve.
-        long ofProbeNanos =
-                traffic.recoveryWait().isDelayed() ? spec.cluster().computeStallNanos() : 0;
-        if (lateNanos < MAX_LATENESS_NANOS + ofProbeNanos && areStrikesLate()) {
+        if (order == null ? makesUpForLateStrikes() : awaitsRequiredStrikes(order)) {
             return true;
         }
         if (overtime == null || !overtime.isNeeded()) {
@@ -103,6 +116,26 @@ final class TimedLoad implements Load {
         }
         timetable.injectMoreFaults(() -> overtime.run(timetable.startedNanos()));
         return true;
+    }
+
+    private boolean awaitsRequiredStrikes(RequiredFirst required) {
+        return (required.countPending() > 0 || required.measureLeftNanos() > 0)
+                && timetable.exceededNanos() < computeMaxExcessNanos();
+    }
+
+    /// Returns by how much the required strikes may prolong the load.
+    private long computeMaxExcessNanos() {
+        Duration startTimeout = scenario.rules().waits().startTimeout();
+        return MAX_RESTARTS * Math.max(startTimeout.toNanos(), ClusterSpec.START_TIMEOUT.toNanos());
+    }
+
+    private boolean makesUpForLateStrikes() {
+        long lateNanos = timetable.exceededNanos() - traffic.recoveryWait().delayedNanos();
+        // The time of a probe is only deducted when it is over, and it may wait for a majority that
+        // does not serve.
+        long ofProbeNanos =
+                traffic.recoveryWait().isDelayed() ? spec.cluster().computeStallNanos() : 0;
+        return lateNanos < MAX_LATENESS_NANOS + ofProbeNanos && areStrikesLate();
     }
 
     /// Whether a kind of fault has not taken effect yet, or slow recoveries have taken time from the load. In `sim`, where the

@@ -19,6 +19,7 @@ import dev.ordeal.workloads.run.recording.Recorder;
 import dev.ordeal.workloads.run.recovery.Readiness;
 import dev.ordeal.workloads.run.strikes.Overtime;
 import dev.ordeal.workloads.run.strikes.Rounds;
+import dev.ordeal.workloads.run.strikes.StrikeOrder;
 import dev.ordeal.workloads.run.strikes.StrikeProber;
 import java.time.Duration;
 import java.util.List;
@@ -121,6 +122,11 @@ public final class Timetable {
         answersBefore = clients.ok;
         turnedAwayBefore = cluster.turnedAway();
         startedNanos = scheduler.nanos();
+    }
+
+    /// Lets this order hold strikes back and drop them. Call it before [#run].
+    void follow(StrikeOrder order) {
+        rounds.follow(order);
     }
 
     /// Sends the planned operations and injects the planned faults. Completes when the load has ended and those faults are lifted.

@@ -103,8 +103,21 @@ public final class Overtime {
         this.loadStartNanos = loadStartNanos;
         LoadTime time = new LoadTime(load.scheduler(), load.waitFor(MAX_NANOS));
         return recovery.await(time, 0)
-                .thenCompose(recovered -> attempt(0, time))
+                .thenCompose(recovered -> makeUpForSilence(time))
+                .thenCompose(answered -> attempt(0, time))
                 .thenRun(() -> endNanos = load.nanos());
+    }
+
+    /// Lets the load go on without faults while the clients have had too few answers, up to a limit.
+    private CompletableFuture<Void> makeUpForSilence(LoadTime time) {
+        long limitNanos = Extension.computeMakeUpNanos(scenario.spec());
+        return awaitEnoughAnswers(new LoadTime(time.scheduler(), time.waitFor(limitNanos)));
+    }
+
+    private CompletableFuture<Void> awaitEnoughAnswers(LoadTime time) {
+        return time.isOver() || gaps().stream().noneMatch(Gap.Unanswered.class::isInstance)
+                ? completedFuture(null)
+                : time.waitFor(2 * SECOND).thenCompose(later -> awaitEnoughAnswers(time));
     }
 
     private CompletableFuture<Void> attempt(int number, LoadTime time) {

@@ -60,6 +60,11 @@ public final class Rounds {
         return begun.getLast();
     }
 
+    /// Lets this order hold back and drop the strikes of the first round. Call it before [#run].
+    public void follow(StrikeOrder order) {
+        current().follow(order);
+    }
+
     public List<Strike> made() {
         return begun.stream().flatMap(strikes -> strikes.made().stream()).toList();
     }

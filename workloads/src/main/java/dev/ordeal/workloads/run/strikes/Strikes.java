@@ -69,6 +69,7 @@ public final class Strikes {
     private final LoadTime load;
     private final ArmedTriggers triggers;
     private final StrikeProber prober;
+    private StrikeOrder order = StrikeOrder.AS_PLANNED;
     private long startedNanos;
 
     /// What strikes wait for, so that they hit neither a silent cluster nor a probe. Null until the load begins.
@@ -141,6 +142,11 @@ public final class Strikes {
                 .filter(it -> finished.contains(it.id()) && effective.contains(it.id()))
                 .forEach(strike -> late.remove(strike.fault().kind()));
         return !late.isEmpty();
+    }
+
+    /// Lets this order hold strikes back and drop them. Call it before [#run].
+    void follow(StrikeOrder strikeOrder) {
+        order = strikeOrder;
     }
 
     /// Arms the triggers of the strikes that hit the first start. Call it before the nodes start.
@@ -246,20 +252,42 @@ public final class Strikes {
     /// Runs the remaining strikes one after the other, each when it is due, until the load is over.
     private CompletableFuture<Void> runOneByOne(
             Iterator<Strike> strikes, long originNanos, @Nullable Lifted before) {
-        if (load.isOver() || !strikes.hasNext()) {
+        Strike strike = takeNextNotDropped(strikes).orElse(null);
+        if (load.isOver() || strike == null) {
             return completedFuture(null);
         }
-        Strike strike = strikes.next();
         RecoveryWait wait = Objects.requireNonNull(recovery);
         boolean followsRecovery = !realTime && before != null && strike.course() == null;
-        return (followsRecovery
-                        ? wait.awaitIfSlow(load)
-                        : CompletableFuture.<Void>completedFuture(null))
+        return order.awaitEarlier(strike)
+                .thenCompose(
+                        over -> followsRecovery ? wait.awaitIfSlow(load) : completedFuture(null))
                 .thenCompose(answered ->
                         awaitTurn(strike, computeDueNanos(strike, originNanos, before), wait))
                 .thenCompose(due -> prober.awaitTurn(strike))
-                .thenCompose(due -> load.isOver() ? completedFuture(0L) : runWithRetries(strike))
+                .thenCompose(due -> runUnlessTooLate(strike))
                 .thenCompose(took -> runOneByOne(strikes, originNanos, new Lifted(strike, took)));
+    }
+
+    private Optional<Strike> takeNextNotDropped(Iterator<Strike> strikes) {
+        while (strikes.hasNext()) {
+            Strike strike = strikes.next();
+            if (!order.drops(strike)) {
+                return Optional.of(strike);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /// Runs a strike whose turn has come. One that does not begin is recorded as skipped at the end of [#run].
+    private CompletableFuture<Long> runUnlessTooLate(Strike strike) {
+        if (load.isOver()) {
+            return completedFuture(0L);
+        }
+        if (order.drops(strike)) {
+            prober.noteOver(strike);
+            return completedFuture(0L);
+        }
+        return runWithRetries(strike).whenComplete((took, failure) -> order.noteOver(strike));
     }
 
     /// Waits until a strike is due. In simulated time, one that has yet to choose its nodes comes later by the time that probes and
