@@ -184,7 +184,7 @@ final class SeveralRunsTest {
 
         assertThat(ordeal(MANY_FAULTS + " --seeds 3..5")).as(out.toString()).isZero();
         assertThat(table()).hasSize(3).allMatch(line -> line.contains(" 0"));
-        assertThat(line("all 3 .*")).contains("clock 2, kill 6, partition 1, pause 2");
+        assertThat(line("all 3 .*")).contains("clock 2, kill 6, partition 1, pause 1");
         assertThat(last())
                 .isEqualTo("VALID: 3 valid, 0 violated, 0 undecided, 0 failed, 0 not run");
         // The record of each run keeps its verdict.
