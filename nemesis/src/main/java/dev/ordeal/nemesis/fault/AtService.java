@@ -23,9 +23,11 @@ public record AtService(Fault fault, String service) implements Fault {
             return Optional.empty();
         }
         Optional<NodeId> ownLeader = leader.filter(candidates::contains);
-        return fault instanceof OwnFault own
-                ? own.aim(new Choice(candidates, nodes, ownLeader, random))
-                : fault.aim(candidates, ownLeader, random);
+        return switch (fault) {
+            case OwnFault own -> own.aim(new Choice(candidates, nodes, ownLeader, random));
+            case DefinedFault defined -> defined.aim(candidates, nodes, ownLeader, random);
+            default -> fault.aim(candidates, ownLeader, random);
+        };
     }
 
     /// Whether the service has enough nodes for it: two have no minority.

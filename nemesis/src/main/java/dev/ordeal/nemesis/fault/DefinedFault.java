@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// @param disruptsOthers whether its steps also take away nodes or links of other nodes than the target
 /// @param effect what its steps leave in force; null unless a built-in fault could do the same
 /// @param effects all that its steps may do
+/// @param plainStep null unless a built-in injection can replace its steps
 public record DefinedFault(
         String kind,
         Target target,
@@ -27,7 +28,8 @@ public record DefinedFault(
         List<String> services,
         boolean disruptsOthers,
         @Nullable StepEffect effect,
-        StrikeEffects effects)
+        StrikeEffects effects,
+        @Nullable PlainStep plainStep)
         implements Fault {
 
     private static final Lasting LASTING = new Lasting(500, 2_000);
@@ -51,12 +53,14 @@ public record DefinedFault(
                 definition.services(),
                 disruptsOthers,
                 StepEffect.of(definition).orElse(null),
-                DefinitionEffects.of(definition));
+                DefinitionEffects.of(definition),
+                PlainStep.of(definition).orElse(null));
     }
 
     /// Returns the same fault with another target.
     DefinedFault at(Target other) {
-        return new DefinedFault(kind, other, needs, services, disruptsOthers, effect, effects);
+        return new DefinedFault(
+                kind, other, needs, services, disruptsOthers, effect, effects, plainStep);
     }
 
     private static Set<Control> controlsFor(FaultStep.Action action) {
@@ -98,19 +102,36 @@ public record DefinedFault(
     @Override
     public Optional<Course> aim(
             List<NodeId> nodes, Optional<NodeId> leader, RandomGenerator random) {
+        return aim(nodes, nodes, leader, random);
+    }
+
+    /// @param nodes those that it may hit
+    /// @param cluster all nodes, from which it may cut them off
+    Optional<Course> aim(
+            List<NodeId> nodes,
+            List<NodeId> cluster,
+            Optional<NodeId> leader,
+            RandomGenerator random) {
         List<NodeId> candidates =
                 services.isEmpty()
                         ? nodes
                         : services.stream()
                                 .flatMap(service -> Service.nodesNamed(service, nodes).stream())
                                 .toList();
-        Choice choice = new Choice(candidates, nodes, leader.filter(candidates::contains), random);
-        return Choice.hit(
-                target.victims(choice),
-                targets ->
-                        new Injection.Steps(
-                                kind,
-                                targets,
-                                disruptsOthers ? new TreeSet<>(candidates) : targets));
+        Choice choice =
+                new Choice(candidates, cluster, leader.filter(candidates::contains), random);
+        List<NodeId> victims = target.victims(choice);
+        return Optional.ofNullable(plainStep)
+                .flatMap(step -> step.aimAt(victims, choice))
+                .or(() ->
+                        Choice.hit(
+                                victims,
+                                targets ->
+                                        new Injection.Steps(
+                                                kind,
+                                                targets,
+                                                disruptsOthers
+                                                        ? new TreeSet<>(candidates)
+                                                        : targets)));
     }
 }

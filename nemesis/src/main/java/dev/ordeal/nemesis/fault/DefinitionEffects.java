@@ -39,13 +39,22 @@ final class DefinitionEffects {
         List<FaultStep> later = fault.steps().stream().skip(1).toList();
         return (first.role() == Role.TARGET || first.role() == Role.ALL)
                 && later.stream().allMatch(step -> step.action() instanceof FaultStep.Wait)
-                && findUndoing(first).stream()
-                        .anyMatch(undoing ->
-                                fault.undo().stream()
-                                        .filter(step -> !(step.action() instanceof FaultStep.Wait))
-                                        .allMatch(step ->
-                                                step.action().equals(undoing)
-                                                        && step.role() == first.role()));
+                && isReversedBy(
+                        first,
+                        fault.undo().stream()
+                                .filter(step -> !(step.action() instanceof FaultStep.Wait))
+                                .toList());
+    }
+
+    /// Whether a step takes nodes away, and these later steps do nothing but bring them back.
+    static boolean isReversedBy(FaultStep step, List<FaultStep> undo) {
+        return findUndoing(step)
+                .filter(undoing ->
+                        undo.stream()
+                                .allMatch(later ->
+                                        later.action().equals(undoing)
+                                                && later.role() == step.role()))
+                .isPresent();
     }
 
     /// Finds the action that ends what a step does; empty if the step does not take nodes away.

@@ -56,6 +56,11 @@ public record StepEffect(Kind kind, Role role) {
     /// Returns the nodes that a strike at these targets hits; none if that depends on a leader that is unknown.
     public List<NodeId> findNodes(
             Collection<NodeId> targets, List<NodeId> nodes, Optional<NodeId> leader) {
+        return findNodes(role, targets, nodes, leader);
+    }
+
+    static List<NodeId> findNodes(
+            Role role, Collection<NodeId> targets, List<NodeId> nodes, Optional<NodeId> leader) {
         List<NodeId> others = new ArrayList<>(nodes);
         Collections.rotate(others, -nodes.indexOf(targets.iterator().next()));
         others.removeAll(targets);

@@ -39,7 +39,8 @@ final class PassPlansTest {
                 List.of(),
                 /* disruptsOthers= */ true,
                 /* effect= */ null,
-                StrikeEffects.UNKNOWN);
+                StrikeEffects.UNKNOWN,
+                /* plainStep= */ null);
     }
 
     /// Plans the try with the experiment of this fault.
