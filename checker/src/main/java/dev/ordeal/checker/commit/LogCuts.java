@@ -2,6 +2,8 @@ package dev.ordeal.checker.commit;
 
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.StrikeEffect;
+import dev.ordeal.checker.history.StrikeEffects;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -42,10 +44,15 @@ final class LogCuts {
                 lastDeathNanos = nanos;
             } else if (event instanceof NemesisEvent.FaultInjected injected
                     && injected.nodes().contains(node.node())) {
-                switch (injected.fault().kind()) {
-                    case "kill", "power", "stop", "fail" -> lastDeathNanos = nanos;
-                    case "disk" -> diskFaultStarts.put(injected.fault().strike(), nanos);
-                    default -> {}
+                StrikeEffects effects = injected.effects();
+                if (effects.endsProcess() || effects.has(StrikeEffect.FAILS_DISK_CALL)) {
+                    lastDeathNanos = nanos;
+                }
+                if (effects.hasAny(
+                        StrikeEffect.SLOWS_DISK,
+                        StrikeEffect.FAILS_DISK,
+                        StrikeEffect.DAMAGES_DATA)) {
+                    diskFaultStarts.put(injected.fault().strike(), nanos);
                 }
             } else if (event instanceof NemesisEvent.FaultLifted lifted
                     && diskFaultStarts.containsKey(lifted.fault().strike())) {

@@ -3,10 +3,11 @@ package dev.ordeal.checker.data;
 import dev.ordeal.checker.events.FaultPeriods;
 import dev.ordeal.checker.events.FaultPeriods.Period;
 import dev.ordeal.checker.history.History;
-import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.NemesisEvent.Foreign;
 import dev.ordeal.checker.history.NemesisEvent.PhaseEntered;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.StrikeEffect;
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.checker.reach.Refusals;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -15,7 +16,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -32,17 +32,6 @@ final class LockLosses {
     private static final long RECOVERY_NANOS = 40_000_000_000L;
 
     private static final String CLOCK_EVENTS = "(?i).*(clock|bump|strobe|skew).*";
-
-    /// The faults that stop no node, change no clock, and neither lose a message nor delay one for long.
-    private static final Set<String> MILD_FAULTS =
-            Set.of(
-                    "network:slow",
-                    "network:slow-link",
-                    "network:reorder",
-                    "network:duplicate",
-                    "tcp:split",
-                    "tcp:small-buffers",
-                    "disk:slow");
 
     /// The time from which a lock may be lost.
     ///
@@ -87,7 +76,7 @@ final class LockLosses {
     Optional<Loss> findClockFault(int grant) {
         return findEarliest(
                 Stream.of(
-                        findFault(grant, fault -> fault.kind().equals("clock")),
+                        findFault(grant, effects -> effects.has(StrikeEffect.SHIFTS_CLOCK)),
                         findForeignEvent(CLOCK_EVENTS)));
     }
 
@@ -103,11 +92,7 @@ final class LockLosses {
                         .filter(call -> mayBeDisturbed(grant));
         return findEarliest(
                 Stream.of(
-                        findFault(
-                                grant,
-                                fault ->
-                                        !MILD_FAULTS.contains(
-                                                fault.kind() + ":" + fault.variant())),
+                        findFault(grant, effects -> !isMild(effects)),
                         findForeignEvent(".*"),
                         ofHolder.map(this::toLoss),
                         ofAnyClient.map(this::toLoss)));
@@ -120,9 +105,14 @@ final class LockLosses {
         return !isRun || !faults.during(requestedNanos - RECOVERY_NANOS, requestedNanos).isEmpty();
     }
 
-    private Optional<Loss> findFault(int grant, Predicate<FaultRef> counts) {
+    /// Whether a fault stops no node, changes no clock, and neither loses a message nor delays one for long.
+    private static boolean isMild(StrikeEffects effects) {
+        return effects.hasOnly(StrikeEffect.DISTURBS_MESSAGES, StrikeEffect.SLOWS_DISK);
+    }
+
+    private Optional<Loss> findFault(int grant, Predicate<StrikeEffects> counts) {
         return faults.during(history.invokedNanos(grant), Long.MAX_VALUE).stream()
-                .filter(period -> counts.test(period.fault().fault()))
+                .filter(period -> counts.test(period.fault().effects()))
                 .min(Comparator.comparingLong(Period::fromNanos))
                 .map(period ->
                         new Loss(

@@ -42,11 +42,6 @@ public sealed interface NemesisEvent {
             return new FaultRef(id, kind, fault, variant, trigger, true);
         }
 
-        /// Whether it kills nodes that are not meant to return.
-        public boolean isForGood() {
-            return kind.equals("kill") && variant.equals("for-good");
-        }
-
         /// Equal exactly for events of the same strike; without a number, kinds are compared.
         public Object strike() {
             return id == NO_ID ? kind : id;

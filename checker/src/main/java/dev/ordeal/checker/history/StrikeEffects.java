@@ -54,7 +54,12 @@ public record StrikeEffects(Set<StrikeEffect> all) {
 
     /// Whether each of its nodes is down, or is shutting down, until it is lifted.
     public boolean takesDown() {
-        return hasAny(StrikeEffect.KILLS, StrikeEffect.STOPS) && !has(StrikeEffect.VARIES);
+        return endsProcess() && !hasAny(StrikeEffect.VARIES, StrikeEffect.CHANGES_MEMBERS);
+    }
+
+    /// Whether it may end the process of a node at some time.
+    public boolean endsProcess() {
+        return hasAny(StrikeEffect.KILLS, StrikeEffect.STOPS);
     }
 
     /// Whether its nodes end at once, and their disks lose what was not synced.

@@ -8,7 +8,7 @@ import dev.ordeal.checker.events.FaultPeriods;
 import dev.ordeal.checker.events.FaultPeriods.Period;
 import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.DataLoss;
-import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.checker.reach.StrikeStart;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -26,10 +26,6 @@ final class LoggedDurability implements ElectionRules.Durability {
 
     /// The time that an injection may have taken if the record does not say when it began.
     private static final long UNRECORDED_INJECTION_NANOS = 60_000_000_000L;
-
-    /// The faults after which a correct node may start without its data.
-    private static final Set<String> ERASING =
-            Set.of("file", "disk:flip", "membership", "replacement");
 
     private record Life(String node, int incarnation) {}
 
@@ -105,11 +101,15 @@ final class LoggedDurability implements ElectionRules.Durability {
                 .toList();
     }
 
+    /// Whether a correct node may start without its data after this fault. A node that is removed may have to rejoin with an empty disk.
     private boolean erases(Period period) {
-        NemesisEvent.FaultRef fault = period.fault().fault();
-        return wipingStrikes.contains(fault.id())
-                || ERASING.contains(fault.kind())
-                || ERASING.contains(fault.kind() + ":" + fault.variant());
+        return wipingStrikes.contains(period.fault().fault().id())
+                || period.fault()
+                        .effects()
+                        .hasAny(
+                                StrikeEffect.DAMAGES_DATA,
+                                StrikeEffect.ERASES_DATA,
+                                StrikeEffect.CHANGES_MEMBERS);
     }
 
     /// A fault is recorded when its injection is complete, which may include the restart of its node.

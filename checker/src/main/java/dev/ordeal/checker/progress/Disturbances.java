@@ -1,77 +1,52 @@
 package dev.ordeal.checker.progress;
 
+import dev.ordeal.checker.events.MemberRequest;
 import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Incident;
-import dev.ordeal.checker.history.NemesisEvent;
-import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.NemesisEvent.FaultLifted;
-import dev.ordeal.checker.history.NemesisEvent.FaultRef;
-import dev.ordeal.checker.history.NemesisEvent.LiftProbed;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
-import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.StrikeEffect;
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.checker.progress.Disturbance.Kind;
-import dev.ordeal.checker.reach.Refusals;
-import dev.ordeal.checker.reach.StrikeImpact;
 import dev.ordeal.checker.reach.StrikeRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /// Reads the [disturbances][Disturbance] of a run from its strikes, the ends of its nodes, and its incidents. Whatever it cannot
 /// classify is unclear, so that a new kind of fault causes no false alarm.
 final class Disturbances {
-    private static final String MEMBERSHIP = "membership";
-
-    /// The faults that leave nothing behind when they are lifted. After any other, a node may lack its data or its vote for good,
-    /// or refuse to go on until it is restarted.
-    private static final Set<String> TRANSIENT =
-            Set.of(
-                    "partition",
-                    "kill",
-                    "power",
-                    "stop",
-                    "pause",
-                    "gc-pause",
-                    "network",
-                    "tcp",
-                    "clock",
-                    "disk:slow",
-                    "election-storm",
-                    "rolling-laggard",
-                    "swizzle",
-                    "starve",
-                    "hold",
-                    "chore",
-                    MEMBERSHIP);
-
-    /// The variants of `membership` that only change who votes, which [Voters] follows. The others may keep the leader from serving.
-    private static final Set<String> SINGLE_CHANGES =
-            Set.of("remove-one", "remove-leader", "demote");
-
-    private final History history;
+    private final List<String> nodes;
+    private final Recoveries recoveries;
     private final List<Disturbance> all = new ArrayList<>();
 
-    /// The events of each strike, by its id.
-    private final Map<Integer, List<NemesisEvent>> events = new HashMap<>();
+    /// Whether the record has the requests that change the members, so that [Voters] can follow them.
+    private final boolean followsMembers;
 
-    /// When the first fault began that is not transient, such as a user's own, which may promote a node.
+    /// The nodes that returned when each strike was lifted, by its id.
+    private final Map<Integer, Set<String>> returnedNodes = new HashMap<>();
+
+    /// When the first fault began that [may leave something behind][#mayLast], such as a user's command, which may promote a node.
     long firstLastingFaultNanos = Long.MAX_VALUE;
 
-    Disturbances(History history) {
-        this.history = history;
-        for (NemesisEvent event : history.nemesis()) {
-            FaultRef fault = event.fault();
-            if (fault != null) {
-                events.computeIfAbsent(fault.id(), id -> new ArrayList<>()).add(event);
-            }
-        }
-        StrikeRecord.allIn(history.nemesis()).forEach(this::addStrike);
+    /// @param nodes all nodes of the cluster
+    Disturbances(History history, List<String> nodes) {
+        List<StrikeRecord> strikes = StrikeRecord.allIn(history.nemesis());
+        this.nodes = nodes;
+        this.recoveries = new Recoveries(history, strikes, nodes);
+        this.followsMembers = !MemberRequest.allIn(history).isEmpty();
+        history.nemesis(FaultLifted.class)
+                .forEach(lift ->
+                        returnedNodes
+                                .computeIfAbsent(lift.fault().id(), _ -> new HashSet<>())
+                                .addAll(lift.nodes()));
+        strikes.forEach(this::addStrike);
         history.nemesis(NodeFailed.class).filter(NodeFailed::hasEnded).forEach(this::addEndOfNode);
         for (Incident incident : Incident.allIn(history)) {
             long toNanos = incident.kind().endsRun() ? Long.MAX_VALUE : incident.toNanos();
@@ -80,90 +55,86 @@ final class Disturbances {
     }
 
     private void addStrike(StrikeRecord strike) {
-        FaultRef fault = strike.fault();
-        if (!TRANSIENT.contains(fault.kind())
-                && !TRANSIENT.contains(fault.kind() + ":" + fault.variant())) {
+        StrikeEffects effects = strike.effects();
+        if (mayLast(effects)) {
             firstLastingFaultNanos = Math.min(firstLastingFaultNanos, strike.beganNanos());
             all.add(Disturbance.unclear(strike.beganNanos(), Long.MAX_VALUE));
-            return;
-        }
-        if (fault.kind().equals(MEMBERSHIP)) {
-            if (!SINGLE_CHANGES.contains(fault.variant())) {
+        } else if (effects.hasAny(
+                StrikeEffect.CHANGES_MEMBERS, StrikeEffect.TRANSFERS_LEADERSHIP)) {
+            // A single change only decides who votes. Anything more may keep the leader from
+            // serving.
+            if (!effects.hasOnly(StrikeEffect.CHANGES_MEMBERS)) {
                 all.add(Disturbance.unclear(strike.beganNanos(), strike.endedNanos()));
             }
-            return;
+        } else {
+            addTransientStrike(strike);
         }
-        long overNanos = findOverNanos(strike);
+    }
+
+    /// Whether a node may lack its data or its vote for good after such a strike, or refuse to go on until it is restarted.
+    private boolean mayLast(StrikeEffects effects) {
+        boolean hasUnfollowedChange =
+                effects.has(StrikeEffect.CHANGES_MEMBERS)
+                        && (effects.has(StrikeEffect.KILLS)
+                                || (effects.has(StrikeEffect.VARIES) && !followsMembers));
+        return hasUnfollowedChange || effects.all().stream().anyMatch(Disturbances::mayLast);
+    }
+
+    private static boolean mayLast(StrikeEffect effect) {
+        return switch (effect) {
+            case REPLACES_PROGRAM,
+                    FAILS_DISK,
+                    FAILS_DISK_CALL,
+                    DAMAGES_DATA,
+                    ERASES_DATA,
+                    FAILS_OUTSIDE_SERVICE,
+                    UNKNOWN ->
+                    true;
+            case CUTS_LINKS,
+                    DISTURBS_MESSAGES,
+                    DELAYS_MESSAGES,
+                    LOSES_MESSAGES,
+                    DROPS_CONNECTIONS,
+                    HOLDS_MESSAGE,
+                    STALLS_THREAD,
+                    PAUSES,
+                    KILLS,
+                    STOPS,
+                    STAYS_DOWN,
+                    SLOWS_DISK,
+                    LOSES_UNSYNCED_DATA,
+                    SHIFTS_CLOCK,
+                    CHANGES_MEMBERS,
+                    TRANSFERS_LEADERSHIP,
+                    PROMPTS_WORK,
+                    VARIES ->
+                    false;
+        };
+    }
+
+    private void addTransientStrike(StrikeRecord strike) {
+        Set<String> returned = returnedNodes.getOrDefault(strike.fault().id(), Set.of());
         all.add(Disturbance.unclear(strike.beganNanos(), strike.inForceNanos()));
+        // The nodes of a strike with several steps come and go.
         all.add(
-                new Disturbance(
-                        classify(strike),
-                        strike.inForceNanos(),
-                        strike.endedNanos(),
-                        strike.nodes(),
-                        strike.links()));
+                strike.effective() && !strike.hasSeveralSteps()
+                        ? Disturbance.of(strike.effects(), strike.nodes(), strike.links(), nodes)
+                                .during(strike.inForceNanos(), strike.endedNanos())
+                        : Disturbance.unclear(strike.inForceNanos(), strike.endedNanos()));
+        long overNanos =
+                recoveries.findOverNanos(
+                        strike, strike.nodes().stream().filter(returned::contains).toList());
         all.add(Disturbance.unclear(strike.endedNanos(), overNanos));
-        List<String> lost = listLostNodes(strike);
-        if (!lost.isEmpty()) {
+        List<String> lost =
+                strike.nodes().stream().filter(node -> !returned.contains(node)).toList();
+        if (!lost.isEmpty() && strike.endedNanos() != Long.MAX_VALUE) {
             all.add(Disturbance.ofNodes(Kind.DOWN, strike.endedNanos(), Long.MAX_VALUE, lost));
         }
     }
 
-    private Kind classify(StrikeRecord strike) {
-        // The nodes of a strike with several steps come and go. Those of a partition only add how
-        // its links fail.
-        boolean hasSteps = selectEvents(strike, FaultInjected.class).size() > 1;
-        String kind = strike.fault().kind();
-        if (!strike.effective() || (hasSteps && !kind.equals("partition"))) {
-            return Kind.UNCLEAR;
-        }
-        return switch (kind) {
-            case "partition" -> Kind.CUT;
-            case "kill", "power", "stop" -> Kind.DOWN;
-            case "pause" -> Kind.PAUSED;
-            default -> Kind.UNCLEAR;
-        };
-    }
-
-    /// Finds when a probe saw that the effect of a strike was over. Setting a clock right may delay its timers by as much as it was wrong.
-    private long findOverNanos(StrikeRecord strike) {
-        List<LiftProbed> probes = selectEvents(strike, LiftProbed.class);
-        if (probes.isEmpty() || strike.endedNanos() == Long.MAX_VALUE) {
-            return strike.endedNanos();
-        }
-        LiftProbed last = probes.getLast();
-        if (!last.over()) {
-            return Long.MAX_VALUE;
-        }
-        StrikeImpact.ClockError clock = strike.impact().clock();
-        return last.timeNanos() + (clock == null ? 0 : Math.abs(clock.offsetNanos()));
-    }
-
-    /// Lists the nodes that did not return when the strike was lifted.
-    private List<String> listLostNodes(StrikeRecord strike) {
-        List<String> lost = new ArrayList<>(strike.nodes());
-        selectEvents(strike, FaultLifted.class).forEach(lift -> lost.removeAll(lift.nodes()));
-        return strike.endedNanos() == Long.MAX_VALUE ? List.of() : lost;
-    }
-
-    private <E> List<E> selectEvents(StrikeRecord strike, Class<E> type) {
-        return events.getOrDefault(strike.fault().id(), List.of()).stream()
-                .filter(type::isInstance)
-                .map(type::cast)
-                .toList();
-    }
-
     /// A node that has ended by itself may be restarted at any time, so only its next answer shows that it runs.
     private void addEndOfNode(NodeFailed failure) {
-        long backNanos =
-                IntStream.range(0, history.size())
-                        .filter(i -> history.invokedNanos(i) > failure.timeNanos())
-                        .filter(i -> failure.node().equals(history.node(i)))
-                        .filter(i ->
-                                history.outcome(i) == Outcome.OK || Refusals.isRefusal(history, i))
-                        .mapToLong(history::invokedNanos)
-                        .findFirst()
-                        .orElse(Long.MAX_VALUE);
+        long backNanos = recoveries.findAnswer(failure.node(), failure.timeNanos());
         // A node that exits because it was removed is no voter, so it does not matter when it
         // starts.
         all.add(

@@ -14,6 +14,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.nodes.TestCommands;
@@ -40,9 +41,6 @@ public final class OperationProgress {
 
     /// A recovery that takes longer gets a note.
     private static final long SLOW_NANOS = 60_000_000_000L;
-
-    /// The faults after which one end of a connection does not learn that the other is gone.
-    private static final Set<String> VANISHING = Set.of("power:silent", "tcp:forget");
 
     private final RunRecord run;
     private final History history;
@@ -232,9 +230,9 @@ public final class OperationProgress {
         Optional<String> fault =
                 history.nemesis(NemesisEvent.FaultInjected.class)
                         .filter(struck -> struck.timeNanos() >= workedNanos)
+                        .filter(struck -> struck.effects().has(StrikeEffect.DROPS_CONNECTIONS))
                         .map(NemesisEvent.FaultInjected::fault)
                         .map(struck -> struck.kind() + ":" + struck.variant().split(":", 2)[0])
-                        .filter(VANISHING::contains)
                         .findFirst();
         if (fault.isEmpty()) {
             return violated;

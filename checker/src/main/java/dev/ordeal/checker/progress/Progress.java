@@ -10,6 +10,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.checker.linear.Descriptions;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -112,7 +113,8 @@ public final class Progress {
         }
         Set<String> dead = new TreeSet<>();
         for (NemesisEvent event : history.nemesis()) {
-            if (event instanceof NemesisEvent.FaultInjected struck && struck.fault().isForGood()) {
+            if (event instanceof NemesisEvent.FaultInjected struck
+                    && struck.effects().has(StrikeEffect.STAYS_DOWN)) {
                 dead.addAll(struck.nodes());
             } else if (event instanceof NemesisEvent.FaultLifted lift) {
                 lift.nodes().forEach(dead::remove);

@@ -75,7 +75,7 @@ final class ServiceDuringFaults {
         if (promise == null) {
             return;
         }
-        Disturbances disturbances = new Disturbances(history);
+        Disturbances disturbances = new Disturbances(history, promise.nodes());
         if (!promise.isDeclared()
                 && !Failovers.wereSeenBefore(disturbances.firstLastingFaultNanos, history)) {
             return;

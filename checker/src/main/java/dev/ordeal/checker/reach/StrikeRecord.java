@@ -6,6 +6,7 @@ import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.NemesisEvent.FaultLifted;
 import dev.ordeal.checker.history.NemesisEvent.FaultProbed;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
+import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.checker.history.StrikeEffects;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -76,7 +77,7 @@ public record StrikeRecord(
                 new StrikeRecord(
                         injections.getFirst().fault(),
                         StrikeEffects.combine(injections.stream().map(FaultInjected::effects)),
-                        injections.size() > 1,
+                        injections.stream().filter(step -> !onlyShapesCut(step)).count() > 1,
                         events.getFirst().timeNanos(),
                         injections.getFirst().timeNanos(),
                         lifts.size() < injections.size()
@@ -97,6 +98,11 @@ public record StrikeRecord(
                         impact,
                         probes.stream().anyMatch(FaultProbed::effective),
                         probes.isEmpty() ? "" : probes.getFirst().evidence()));
+    }
+
+    /// Whether an injection only decides how the links fail that another one cuts, such as with "no route to host".
+    private static boolean onlyShapesCut(FaultInjected injection) {
+        return injection.effects().has(StrikeEffect.CUTS_LINKS) && !injection.impaired().isEmpty();
     }
 
     static <E> List<E> only(Class<E> type, List<NemesisEvent> events) {

@@ -254,6 +254,51 @@ final class ServiceDuringFaultsTest {
         assertThat(judge().sentence()).endsWith("after the faults had ended with n3 dead for good");
     }
 
+    @Test
+    void anAnswerEndsTheDoubtAboutARestart() {
+        strikeWithoutConfirmedHealing("kill", NODES, List.of());
+        killFollower();
+
+        assertThat(judge().sentence()).startsWith("unavailable majority");
+    }
+
+    @Test
+    void aRestartStaysInDoubtUntilEachOfItsNodesAnswers() {
+        strikeWithoutConfirmedHealing("kill", NODES, List.of());
+        killFollower();
+        asked = List.of("n1", "n2");
+
+        assertThat(judge()).isInstanceOf(Verdict.Valid.class);
+    }
+
+    @Test
+    void aWriteAtTheNodeThatWasCutOffEndsTheDoubtAboutACut() {
+        strikeWithoutConfirmedHealing(
+                "partition",
+                List.of(),
+                List.of(new Direction("n1", "n2"), new Direction("n3", "n2")));
+        killFollower();
+
+        assertThat(judge().sentence()).startsWith("unavailable majority");
+    }
+
+    @Test
+    void onlyAProbeEndsTheDoubtAboutACutThatWritesCanBypass() {
+        strikeWithoutConfirmedHealing("partition", List.of(), BRIDGE);
+        killFollower();
+        assertThat(judge()).isInstanceOf(Verdict.Valid.class);
+
+        strike("partition", "bridge", 10, 12, List.of(), BRIDGE);
+        assertThat(judge().sentence()).startsWith("unavailable majority");
+    }
+
+    private void strikeWithoutConfirmedHealing(
+            String kind, List<String> nodes, List<Direction> cut) {
+        strike(kind, "one", 3, 5, nodes, cut);
+        var probe = (NemesisEvent.LiftProbed) events.removeLast();
+        events.add(new NemesisEvent.LiftProbed(probe.timeNanos(), probe.fault(), false, ""));
+    }
+
     private void killFollower() {
         strike("kill", "one", 19, 120, List.of("n3"), List.of());
     }

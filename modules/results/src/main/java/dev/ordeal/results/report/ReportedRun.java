@@ -81,7 +81,7 @@ public final class ReportedRun {
             run.timeline.strikes().forEach(strike -> times.add(strike.fromNanos()));
         }
         run.timeline.strikes().stream()
-                .filter(strike -> strike.kind().equals("power"))
+                .filter(strike -> strike.effects().cutsPower())
                 .forEach(strike -> times.add(strike.fromNanos()));
         return Collections.unmodifiableNavigableSet(times);
     }

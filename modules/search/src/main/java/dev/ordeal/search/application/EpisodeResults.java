@@ -121,7 +121,7 @@ public record EpisodeResults(
         }
         // A lock outlives a holder that has crashed, so the probes of the recovery are rivals too.
         long endNanos =
-                Measurements.RESTARTS.contains(struck.fault().kind())
+                struck.effects().takesDown()
                         ? episode.afterNanos()
                         : struck.timeNanos() + disruption.strike().durationNanos();
         List<Operation> sent =

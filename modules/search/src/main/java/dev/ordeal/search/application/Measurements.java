@@ -10,6 +10,7 @@ import dev.ordeal.checker.events.EpisodeRecord;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.checker.reach.TestedMistake;
 import dev.ordeal.nemesis.fault.AtService;
@@ -81,8 +82,6 @@ public record Measurements(
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable SurveyFacts survey,
         @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RoundResults rounds)
         implements Serializable {
-    static final List<String> RESTARTS = List.of("kill", "power", "stop");
-
     /// A sleep or timeout of a program, and whether it ever ran out.
     public record Timer(String service, long nanos, boolean fired) implements Serializable {}
 
@@ -177,8 +176,8 @@ public record Measurements(
         long restartNanos =
                 history.nemesis(NemesisEvent.FaultInjected.class)
                         .filter(struck ->
-                                RESTARTS.contains(struck.fault().kind())
-                                        || struck.fault().kind().equals("fail"))
+                                struck.effects().takesDown()
+                                        || struck.effects().has(StrikeEffect.FAILS_DISK_CALL))
                         .mapToLong(NemesisEvent::timeNanos)
                         .min()
                         .orElse(Long.MAX_VALUE);
@@ -321,16 +320,18 @@ public record Measurements(
     }
 
     private static long longestUptime(History history, String node) {
+        Set<Integer> restarts = new HashSet<>();
         long upSince = 0;
         long longest = 0;
         for (NemesisEvent event : history.nemesis()) {
             if (event instanceof NemesisEvent.FaultInjected struck
-                    && RESTARTS.contains(struck.fault().kind())
+                    && struck.effects().takesDown()
                     && struck.nodes().contains(node)) {
                 longest = Math.max(longest, struck.timeNanos() - upSince);
                 upSince = history.endNanos();
+                restarts.add(struck.fault().id());
             } else if (event instanceof NemesisEvent.FaultLifted lifted
-                    && RESTARTS.contains(lifted.fault().kind())
+                    && restarts.contains(lifted.fault().id())
                     && lifted.nodes().contains(node)) {
                 upSince = lifted.timeNanos();
             }

@@ -1,5 +1,6 @@
 package dev.ordeal.results.report.cause;
 
+import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.findings.LogDamage;
@@ -81,7 +82,7 @@ record ListedFaults(List<Timeline.Strike> shown, String remark) {
 
     /// Whether a partition was in force during an operation of the evidence.
     private static boolean isCutDuringEvidence(Timeline.Strike strike, ChosenViolation violation) {
-        return strike.kind().equals("partition")
+        return strike.effects().hasOnly(StrikeEffect.CUTS_LINKS)
                 && violation.lastOperations().stream()
                         .anyMatch(operation ->
                                 strike.fromNanos() <= operation.invokedNanos()
@@ -142,7 +143,8 @@ record ListedFaults(List<Timeline.Strike> shown, String remark) {
                     .thenComparing(strike -> !meets(strike, run, violation))
                     // The headline may name a node that a partition had cut off.
                     .thenComparing(strike ->
-                            !strike.kind().equals("partition") || !meets(strike, run, violation));
+                            !strike.effects().hasOnly(StrikeEffect.CUTS_LINKS)
+                                    || !meets(strike, run, violation));
         }
         Set<String> services =
                 damage.touches().stream()

@@ -8,6 +8,7 @@ import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.results.record.RecordedDisks;
 import dev.ordeal.results.record.RecordedExchanges;
 import dev.ordeal.results.record.RecordedLogs;
@@ -160,7 +161,8 @@ public final class RunData {
         boolean shareAClock =
                 !facts.cluster().equals("attach")
                         && timeline.struck().stream()
-                                .noneMatch(strike -> strike.kind().equals("clock"));
+                                .noneMatch(
+                                        strike -> strike.effects().has(StrikeEffect.SHIFTS_CLOCK));
         return new RunData(
                 this, hasLateLogs() && shareAClock ? LineTimes.byTimestamps(lines) : lines);
     }

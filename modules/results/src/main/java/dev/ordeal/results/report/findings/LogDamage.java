@@ -3,6 +3,7 @@ package dev.ordeal.results.report.findings;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.NodeFact;
+import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.results.record.RecordedDisks.DiskCall;
 import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.timeline.Timeline;
@@ -96,12 +97,13 @@ public final class LogDamage {
                         .anyMatch(loss -> loss.changedNames() > 0);
         boolean stopsAtRemoval =
                 strike.triggerEvent().removesData()
-                        && (strike.takesDown() || strike.kind().equals("fail"));
+                        && (strike.takesDown()
+                                || strike.effects().has(StrikeEffect.FAILS_DISK_CALL));
         if (hasUndoneNames || stopsAtRemoval || findLastRemoval(strike).isPresent()) {
             return Harm.INTERRUPTED_REMOVAL;
         }
         boolean hasChangedData =
-                Set.of("file", "disk", "fail").contains(strike.kind())
+                strike.touchesDisk()
                         || listVictims(strike)
                                 .flatMap(node -> power.findLosses(strike, node))
                                 .findAny()

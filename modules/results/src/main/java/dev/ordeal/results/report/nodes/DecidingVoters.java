@@ -12,7 +12,6 @@ import dev.ordeal.results.report.words.Descriptions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /// Finds the nodes whose votes let the logs diverge. Two leaders have put different entries at one index. A majority had stored the
@@ -20,7 +19,6 @@ import java.util.stream.Stream;
 /// often has applied neither entry, and so is not in the evidence of the check.
 public final class DecidingVoters {
     private static final int MAX_FAULTS = 2;
-    private static final Set<String> HARM_DATA = Set.of("disk", "fail", "replacement");
 
     private final RunData run;
     private final Origin first;
@@ -201,7 +199,7 @@ public final class DecidingVoters {
                 .filter(strike -> !listVotersHitBy(strike).isEmpty())
                 .sorted(
                         Comparator.comparing((Timeline.Strike strike) ->
-                                        !strike.takesDown() && !HARM_DATA.contains(strike.kind()))
+                                        !strike.takesDown() && !strike.touchesDisk())
                                 .thenComparingLong(
                                         strike -> Math.abs(strike.fromNanos() - sinceNanos)))
                 .limit(MAX_FAULTS)

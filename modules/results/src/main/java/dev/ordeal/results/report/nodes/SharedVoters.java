@@ -2,6 +2,7 @@ package dev.ordeal.results.report.nodes;
 
 import dev.ordeal.checker.commit.ElectionRules;
 import dev.ordeal.checker.commit.NodeFact;
+import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.nodes.Ballots.Ballot;
@@ -10,15 +11,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the nodes that may have elected both leaders of one term. Two majorities have a node in common, so the mistake is usually
 /// at that node, and not at a leader.
 public final class SharedVoters {
-    private static final Set<String> CHANGES_OF_MEMBERS = Set.of("membership", "replacement");
-
     private final RunData run;
     private final long untilNanos;
     private final long term;
@@ -127,8 +125,7 @@ public final class SharedVoters {
     private boolean haveMembersChanged() {
         return run.timeline.struck().stream()
                 .filter(strike -> strike.fromNanos() <= untilNanos)
-                .filter(strike -> !strike.variant().equals("transfer"))
-                .anyMatch(strike -> CHANGES_OF_MEMBERS.contains(strike.kind()));
+                .anyMatch(strike -> strike.effects().has(StrikeEffect.CHANGES_MEMBERS));
     }
 
     private String describeVotes(String voter) {

@@ -1,6 +1,7 @@
 package dev.ordeal.results.report.requests;
 
 import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.results.record.RecordedDisks.DiskCall;
 import dev.ordeal.results.report.data.RunData;
 import java.util.HashMap;
@@ -88,7 +89,9 @@ public final class DiskCalls {
                                 && strike.inForceNanos() >= operation.invokedNanos()
                                 && strike.nodes().contains(String.valueOf(operation.node())))
                 .mapToLong(strike ->
-                        strike.kind().equals("stop") ? strike.toNanos() : strike.inForceNanos())
+                        strike.effects().has(StrikeEffect.STOPS)
+                                ? strike.toNanos()
+                                : strike.inForceNanos())
                 .reduce(Math.min(answeredNanos, run.endOf(operation)), Math::min);
     }
 
@@ -100,7 +103,7 @@ public final class DiskCalls {
                 running.size() == 2
                         && run.timeline.struck().stream()
                                 .anyMatch(strike ->
-                                        strike.kind().equals("starve")
+                                        strike.effects().has(StrikeEffect.STALLS_THREAD)
                                                 && running.getFirst().invokedNanos()
                                                         < strike.inForceNanos()
                                                 && strike.inForceNanos()

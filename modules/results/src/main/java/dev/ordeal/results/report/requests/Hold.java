@@ -1,5 +1,6 @@
 package dev.ordeal.results.report.requests;
 
+import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.results.report.timeline.Timeline;
 import dev.ordeal.results.report.words.Descriptions;
 import java.util.Collection;
@@ -14,7 +15,7 @@ record Hold(Timeline.Strike strike, ServiceCall call, boolean isOfResponse) {
 
     static List<Hold> among(Collection<ServiceCall> calls, List<Timeline.Strike> strikes) {
         return strikes.stream()
-                .filter(strike -> strike.kind().equals("hold"))
+                .filter(strike -> strike.effects().has(StrikeEffect.HOLDS_MESSAGE))
                 .flatMap(strike ->
                         calls.stream()
                                 .flatMap(call -> of(strike, call).stream())

@@ -1,5 +1,6 @@
 package dev.ordeal.results.report.requests;
 
+import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.results.report.timeline.FaultWords;
 import dev.ordeal.results.report.timeline.Timeline;
 import java.util.List;
@@ -87,7 +88,7 @@ record LaneFaults(
             }
         }
         Event beginning = new Event(strike.fromNanos(), strike.inWords(), label(strike));
-        boolean isMomentary = strike.variant().startsWith("forget");
+        boolean isMomentary = strike.effects().hasOnly(StrikeEffect.DROPS_CONNECTIONS);
         return strike.toNanos() <= times.getMax() && !isMomentary
                 ? Stream.of(beginning, new Event(strike.toNanos(), FaultWords.end(strike), ""))
                 : Stream.of(beginning);

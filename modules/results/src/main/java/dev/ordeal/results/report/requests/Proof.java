@@ -3,6 +3,7 @@ package dev.ordeal.results.report.requests;
 import static dev.ordeal.results.report.words.Descriptions.code;
 
 import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.results.record.Mentions;
 import dev.ordeal.results.record.TestedCause;
 import dev.ordeal.results.record.TestedCause.Change;
@@ -144,7 +145,10 @@ public final class Proof {
 
     /// A hold "before" a message catches that very message.
     private String place(TestedCause.@Nullable Point after, TestedCause.@Nullable Point before) {
-        String until = strike.kind().equals("hold") && !isOverlap() ? "up to " : "before ";
+        String until =
+                strike.effects().has(StrikeEffect.HOLDS_MESSAGE) && !isOverlap()
+                        ? "up to "
+                        : "before ";
         if (after != null && before != null) {
             return "after " + name(after) + " and " + until + name(before);
         }
@@ -267,7 +271,7 @@ public final class Proof {
                 // After a crash, it would be a call of the restart or of a retry.
                 .filter(call ->
                         !strike.takesDown()
-                                || strike.kind().equals("stop")
+                                || strike.effects().has(StrikeEffect.STOPS)
                                 || call.sentNanos() <= strike.fromNanos());
     }
 }

@@ -429,7 +429,7 @@ public record TimelineRows(
     private static Stream<Row> disks(ReportedRun run) {
         boolean losesPower =
                 run.data().timeline.strikes().stream()
-                        .anyMatch(strike -> strike.kind().equals("power"));
+                        .anyMatch(strike -> strike.effects().cutsPower());
         List<Operation> operations =
                 run.violation()
                         .filter(violation -> losesPower)

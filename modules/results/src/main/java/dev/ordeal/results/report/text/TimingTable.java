@@ -7,6 +7,7 @@ import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.results.record.RunFacts;
 import dev.ordeal.results.report.timeline.NodeTimelines;
 import dev.ordeal.results.report.timeline.Timeline;
@@ -36,9 +37,6 @@ public final class TimingTable {
     private static final String GAP = "  ";
     private static final String LEGEND =
             "t: term. life: starts of the node so far. log: the last index on its disk. Times in seconds.";
-
-    /// Events that the affected node cannot record itself.
-    private static final Map<String, String> HIT = Map.of("kill", "KILLED", "pause", "PAUSED");
 
     /// Stands for all columns.
     private static final String ACROSS = "";
@@ -188,12 +186,19 @@ public final class TimingTable {
             if (strike.toNanos() < timeline.endNanos()) {
                 add(strike.toNanos(), ACROSS, name + ": healed");
             }
-            for (String node : nodes) {
-                HIT.forEach((kind, hit) -> {
-                    if (strike.hits(node, kind)) {
-                        add(strike.fromNanos(), node, hit);
-                    }
-                });
+            // A node cannot record these events itself.
+            boolean isPause = strike.effects().hasOnly(StrikeEffect.PAUSES);
+            if (isPause || strike.effects().hasOnly(StrikeEffect.KILLS, StrikeEffect.STAYS_DOWN)) {
+                for (String node : nodes) {
+                    strike.stepsAt(node)
+                            .forEach(step ->
+                                    add(
+                                            strike.steps().size() > 1
+                                                    ? step.inForceNanos()
+                                                    : strike.fromNanos(),
+                                            node,
+                                            isPause ? "PAUSED" : "KILLED"));
+                }
             }
         }
     }

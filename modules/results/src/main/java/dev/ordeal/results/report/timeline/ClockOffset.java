@@ -17,6 +17,9 @@ public record ClockOffset(
         long lastNanos,
         boolean isConfirmed,
         String sentence) {
+    /// An offset of this size is drawn as one jump. Small jumps add up to less in a strike of the usual length.
+    private static final long FAR_NANOS = 60_000_000_000L;
+
     public static List<ClockOffset> allOf(Timeline timeline) {
         List<ClockOffset> offsets = new ArrayList<>();
         for (Timeline.Strike strike : timeline.struck()) {
@@ -24,7 +27,7 @@ public record ClockOffset(
             if (clock == null) {
                 continue;
             }
-            boolean jumpsOnce = strike.variant().contains("far-");
+            boolean jumpsOnce = clock.rate() == 1 && Math.abs(clock.offsetNanos()) >= FAR_NANOS;
             for (String node : strike.nodes()) {
                 offsets.add(
                         new ClockOffset(

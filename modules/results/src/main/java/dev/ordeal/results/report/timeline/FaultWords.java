@@ -1,6 +1,12 @@
 package dev.ordeal.results.report.timeline;
 
+import dev.ordeal.checker.history.NemesisEvent.FaultRef;
+import dev.ordeal.checker.history.StrikeEffect;
+import dev.ordeal.checker.history.StrikeEffects;
+import dev.ordeal.checker.reach.StrikeRecord;
 import dev.ordeal.results.report.words.Descriptions;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /// Says what a fault does, in words that need no knowledge of our names for faults.
 public record FaultWords(Timeline.Strike strike, boolean isPast) {
@@ -8,6 +14,14 @@ public record FaultWords(Timeline.Strike strike, boolean isPast) {
     private static final long OUTAGE_NANOS = 1_000_000_000;
 
     private static final int MAX_NAMED = 3;
+
+    private static final Map<StrikeEffects, String> KINDS_BY_EFFECTS =
+            Map.of(
+                    StrikeEffects.of(StrikeEffect.KILLS), "kill",
+                    StrikeEffects.of(StrikeEffect.KILLS, StrikeEffect.LOSES_UNSYNCED_DATA), "power",
+                    StrikeEffects.of(StrikeEffect.STOPS), "stop",
+                    StrikeEffects.of(StrikeEffect.PAUSES), "pause",
+                    StrikeEffects.of(StrikeEffect.CUTS_LINKS), "partition");
 
     /// `web was killed`
     static String past(Timeline.Strike strike) {
@@ -40,6 +54,7 @@ public record FaultWords(Timeline.Strike strike, boolean isPast) {
 
     private boolean isOutage() {
         return strike.takesDown()
+                && strike.steps().size() <= 1
                 && strike.heal() != Timeline.Heal.NOT_LIFTED
                 && strike.lastedNanos() >= OUTAGE_NANOS;
     }
@@ -52,7 +67,7 @@ public record FaultWords(Timeline.Strike strike, boolean isPast) {
         if (strike.takesDown()) {
             return strike.where() + " started again";
         }
-        return switch (strike.kind()) {
+        return switch (new FaultWords(strike, true).findKind()) {
             case "pause" -> strike.where() + " went on";
             case "starve" -> "the thread went on";
             case "hold" -> "the message was let through";
@@ -63,10 +78,45 @@ public record FaultWords(Timeline.Strike strike, boolean isPast) {
         };
     }
 
+    /// A fault of the leader may hit another node, if it waits for a moment or its plan fixes the node. Then it is named
+    /// like the variant that hits any one node.
+    ///
+    /// @param recordsAims whether the history says which strikes hit the leader
+    static FaultRef nameAsStruck(
+            FaultRef planned, @Nullable StrikeRecord record, boolean recordsAims) {
+        if (record == null
+                || record.hitLeader()
+                || (record.leader() == null && !recordsAims)
+                || !planned.variant().matches("leader(-.*)?")) {
+            return planned;
+        }
+        String variant =
+                planned.variant().equals("leader")
+                        ? "one"
+                        : planned.variant().replace("leader-", "");
+        return new FaultRef(
+                planned.id(),
+                planned.kind(),
+                planned.fault()
+                        .replace(
+                                planned.kind() + " " + planned.variant(),
+                                planned.kind() + " " + variant),
+                variant,
+                planned.trigger(),
+                planned.isForProbe());
+    }
+
+    /// Returns the kind whose sentence fits the strike. A fault that does just what a built-in one does gets that one's sentence.
+    private String findKind() {
+        return strike.steps().size() == 1
+                ? KINDS_BY_EFFECTS.getOrDefault(strike.effects(), strike.kind())
+                : strike.kind();
+    }
+
     private String event() {
         String where = strike.where();
         String nodesAre = where + (strike.nodes().size() > 1 ? are() : is());
-        return switch (strike.kind()) {
+        return switch (findKind()) {
             case "power" ->
                     where
                             + (isPast ? " lost" : " loses")

@@ -3,6 +3,7 @@ package dev.ordeal.results.report.timeline;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.NodeEvent;
 import dev.ordeal.checker.commit.NodeStreams;
+import dev.ordeal.checker.history.StrikeEffect;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -61,11 +62,13 @@ public record NodeTimelines(String node, List<Span> spans, List<Event> events) {
                 add(
                         spans,
                         open,
-                        life.findDeath(timeline, NodeTimelines::kills)
+                        life.findDeath(timeline, strike -> strike.effects().endsProcess())
                                 .or(() ->
                                         life.findDeath(
                                                 timeline,
-                                                strike -> strike.variant().equals("full")))
+                                                strike ->
+                                                        strike.effects()
+                                                                .hasOnly(StrikeEffect.FAILS_DISK)))
                                 .orElse(Death.at(life.lastSeen)),
                         at);
             } else if (open != null) {
@@ -83,7 +86,7 @@ public record NodeTimelines(String node, List<Span> spans, List<Event> events) {
                             lastRecord(times, Long.MAX_VALUE) - originNanos,
                             end);
             Death death =
-                    life.findDeath(timeline, NodeTimelines::kills)
+                    life.findDeath(timeline, strike -> strike.effects().endsProcess())
                             .or(() -> life.findExit(timeline))
                             .orElse(Death.at(end));
             add(spans, open, death, end);
@@ -139,12 +142,6 @@ public record NodeTimelines(String node, List<Span> spans, List<Event> events) {
         int found = Arrays.binarySearch(times, beforeNanos - 1);
         int last = found >= 0 ? found : -found - 2;
         return last < 0 ? beforeNanos : times[last];
-    }
-
-    private static boolean kills(Timeline.Strike strike) {
-        return strike.takesDown()
-                || strike.kind().equals("replacement")
-                || strike.variant().equals("flip");
     }
 
     /// One process of a node.

@@ -1,6 +1,7 @@
 package dev.ordeal.results.report.timeline;
 
 import dev.ordeal.checker.commit.NodeEvent;
+import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.results.report.timeline.NodeTimelines.Span;
 import dev.ordeal.results.report.words.Lists;
 import java.util.ArrayList;
@@ -75,7 +76,7 @@ public final class RoleLanes {
 
     private static List<Pause> listPauses(String node, Timeline timeline) {
         return timeline.strikes().stream()
-                .filter(strike -> strike.hits(node, "pause"))
+                .filter(strike -> strike.effects().hasOnly(StrikeEffect.PAUSES))
                 .flatMap(strike ->
                         strike.stepsAt(node)
                                 .map(step ->

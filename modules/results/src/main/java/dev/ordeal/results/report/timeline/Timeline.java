@@ -9,6 +9,8 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.checker.history.StrikeEffect;
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.checker.reach.Goal;
 import dev.ordeal.checker.reach.StrikeImpact;
 import dev.ordeal.checker.reach.StrikeRecord;
@@ -60,6 +62,8 @@ public record Timeline(
 
     /// One planned fault, from the moment it began until it was lifted.
     ///
+    /// @param kind only for [FaultWords], like the variant. Everything else asks for its effects
+    /// @param effects unknown if it was skipped
     /// @param trigger the event for which it waited, such as `after "fsync wal"`; empty if it came at a time
     /// @param inForceNanos when it had certainly hit its nodes, which may have worked until then
     /// @param toNanos the end of the history if it was never lifted
@@ -74,6 +78,7 @@ public record Timeline(
             String fault,
             @JsonIgnore String kind,
             @JsonIgnore String variant,
+            @JsonIgnore StrikeEffects effects,
             @JsonIgnore String trigger,
             @JsonProperty("from") long fromNanos,
             @JsonIgnore long inForceNanos,
@@ -115,19 +120,30 @@ public record Timeline(
             return inForceNanos - fromNanos;
         }
 
+        /// Whether it is an outage of its nodes. The restarts of an upgrade are none.
         public boolean takesDown() {
-            return List.of("kill", "power", "stop", "file").contains(kind);
+            return effects.takesDown() && !effects.has(StrikeEffect.REPLACES_PROGRAM);
+        }
+
+        /// Whether it acts on the disks or files of its nodes, other than by a power failure.
+        public boolean touchesDisk() {
+            return effects.hasAny(
+                    StrikeEffect.SLOWS_DISK,
+                    StrikeEffect.FAILS_DISK,
+                    StrikeEffect.FAILS_DISK_CALL,
+                    StrikeEffect.DAMAGES_DATA,
+                    StrikeEffect.ERASES_DATA);
         }
 
         /// Whether one end of a connection does not learn that the other is gone.
         public boolean dropsSilently() {
-            return variant.startsWith("silent") || variant.startsWith("forget");
+            return effects.has(StrikeEffect.DROPS_CONNECTIONS);
         }
 
         /// Whether it only delays one request, so that another one can overtake it.
         @JsonIgnore
         public boolean isDelayOfOneCall() {
-            return kind.equals("hold") || kind.equals("starve");
+            return effects.hasOnly(StrikeEffect.HOLDS_MESSAGE, StrikeEffect.STALLS_THREAD);
         }
 
         public String begins() {
@@ -218,7 +234,8 @@ public record Timeline(
         strikes.forEach((fault, events) ->
                 struck.add(
                         strike(
-                                asStruck(fault, records.get(fault.id()), recordsAims),
+                                FaultWords.nameAsStruck(
+                                        fault, records.get(fault.id()), recordsAims),
                                 events,
                                 records.get(fault.id()),
                                 end)));
@@ -296,6 +313,7 @@ public record Timeline(
                 record == null || !fault.trigger().isEmpty()
                         ? events.getFirst().timeNanos()
                         : record.beganNanos();
+        StrikeEffects effects = record == null ? StrikeEffects.UNKNOWN : record.effects();
         long to = end;
 
         Set<String> nodes = new TreeSet<>();
@@ -317,7 +335,10 @@ public record Timeline(
                     evidence.add(it.evidence());
                 }
                 case NemesisEvent.FaultLifted it -> {
-                    to = fault.isForGood() && it.nodes().isEmpty() ? end : it.timeNanos();
+                    to =
+                            effects.has(StrikeEffect.STAYS_DOWN) && it.nodes().isEmpty()
+                                    ? end
+                                    : it.timeNanos();
                     nodes.addAll(it.nodes());
                 }
                 case NemesisEvent.LiftProbed it -> {
@@ -337,7 +358,7 @@ public record Timeline(
         }
         evidence.removeIf(String::isEmpty);
         String hit = cut.isEmpty() ? String.join(", ", nodes) : cut;
-        if (fault.kind().equals("swizzle")) {
+        if (record != null && record.hasSeveralSteps() && effects.has(StrikeEffect.CUTS_LINKS)) {
             // The order of its steps is what matters.
             hit =
                     String.join(", ", evidence)
@@ -352,6 +373,7 @@ public record Timeline(
                 fault.isForProbe() ? fault.fault() + " (added for a probe)" : fault.fault(),
                 fault.kind(),
                 fault.variant(),
+                effects,
                 fault.trigger(),
                 from,
                 record == null ? from : record.inForceNanos(),
@@ -390,36 +412,9 @@ public record Timeline(
         return steps;
     }
 
-    /// A fault of the leader may hit another node, if it waits for a moment or its plan fixes the node. Then it is named
-    /// like the variant that hits any one node.
-    ///
-    /// @param recordsAims whether the history says which strikes hit the leader
-    private static FaultRef asStruck(
-            FaultRef planned, @Nullable StrikeRecord record, boolean recordsAims) {
-        if (record == null
-                || record.hitLeader()
-                || (record.leader() == null && !recordsAims)
-                || !planned.variant().matches("leader(-.*)?")) {
-            return planned;
-        }
-        String variant =
-                planned.variant().equals("leader")
-                        ? "one"
-                        : planned.variant().replace("leader-", "");
-        return new FaultRef(
-                planned.id(),
-                planned.kind(),
-                planned.fault()
-                        .replace(
-                                planned.kind() + " " + planned.variant(),
-                                planned.kind() + " " + variant),
-                variant,
-                planned.trigger(),
-                planned.isForProbe());
-    }
-
     private static Set<String> targets(StrikeRecord record) {
-        if (record.fault().kind().equals("membership")) {
+        if (record.effects().hasAny(StrikeEffect.CHANGES_MEMBERS, StrikeEffect.TRANSFERS_LEADERSHIP)
+                && !record.effects().endsProcess()) {
             return Set.of();
         }
         if (record.links().isEmpty()) {

@@ -2,6 +2,8 @@ package dev.ordeal.results.report.timeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.history.StrikeEffects;
+import dev.ordeal.checker.migration.EffectsMigration;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -51,6 +53,7 @@ final class CoveredStrikesTest {
                 kind,
                 kind,
                 "",
+                StrikeEffects.parse(EffectsMigration.findEffects(kind, "", false)),
                 "",
                 from,
                 from,
