@@ -77,6 +77,13 @@ public record Judgement(List<Finding> findings) {
                 : List.of();
     }
 
+    /// The longest time for which a minority of the nodes was cut off or paused; 0 if none was.
+    public long longestIsolationNanos() {
+        return figureOfRun(Assumptions.LONGEST_ISOLATION) instanceof Number nanos
+                ? nanos.longValue()
+                : 0;
+    }
+
     /// Whether the load ended before its planned time.
     public boolean wasCutShort() {
         return Boolean.TRUE.equals(figureOfRun(Assumptions.STOPPED_EARLY));

@@ -66,6 +66,13 @@ public record Disruption(Kind kind, List<String> victims) {
         return Optional.empty();
     }
 
+    /// Returns the nodes on this node's side of a cut; empty unless the cut divides the cluster in two, in both directions.
+    public static Optional<List<String>> findSideOf(
+            String node, Collection<Direction> cut, List<String> nodes) {
+        return Optional.of(findSide(node, cut, nodes))
+                .filter(side -> !cut.isEmpty() && isOnlyCut(side, cut, nodes));
+    }
+
     /// The node itself, and those to which it can still send.
     private static List<String> findSide(
             String node, Collection<Direction> cut, List<String> nodes) {

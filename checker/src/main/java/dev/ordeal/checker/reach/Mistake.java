@@ -61,13 +61,14 @@ public enum Mistake {
     /// Two transactions were open at the same time, each of which read the same key and then changed it.
     LOST_UPDATE("two transactions update the same version of a key"),
 
-    /// Each kind of operation was sent to an isolated follower after the others had acknowledged a change of its key, within the same strike. The
-    /// follower had had the time to miss its leader. At a paused node, they were waiting when the node resumed. If the leader is
-    /// unknown, this happened at two nodes or more.
+    /// Each kind of operation was sent to a follower that was cut off, after the others had acknowledged a change of its key within the
+    /// same strike. The follower had had the time to miss its leader. If the leader is unknown, this happened at two nodes or more.
+    /// A pause is no opportunity, because the node may hear from the others before it answers.
     ISOLATED_READ(
             "an isolated follower answers reads from its own state",
             HAS_REPLICAS,
             ISOLATES_FOLLOWER,
+            CUTS_FOLLOWER,
             CAN_SPARE_NODE,
             MAJORITY_WRITES,
             CLIENTS_STAY),
@@ -77,6 +78,7 @@ public enum Mistake {
             "a deposed leader answers reads from its own state",
             HAS_REPLICAS,
             ISOLATES_LEADER,
+            CUTS_LEADER,
             KNOWS_LEADER,
             CAN_SPARE_NODE,
             FAILS_OVER,
@@ -111,7 +113,7 @@ public enum Mistake {
     UNSYNCED_WRITE("a write is acknowledged before it is synced", CUTS_ALL_POWER, HAS_FRESH_KEYS),
 
     /// A node was away while the others acknowledged each kind of change. After its return it became the leader, and answered reads of
-    /// those keys before any overwrite.
+    /// all keys before any overwrite.
     WRONG_AFTER_CATCH_UP(
             "a node that was away misses writes or deletes",
             HAS_REPLICAS,
@@ -164,6 +166,16 @@ public enum Mistake {
     /// A run must have an opportunity for this mistake if all of these hold, and its plan has probes.
     public List<Premise> premises() {
         return premises;
+    }
+
+    /// The [hardest cases][Premise#isHardestCase] for which a plan must have probes, so that its run can test this mistake in full.
+    List<Premise> listPlannedCases() {
+        return switch (this) {
+            case DEPOSED_READ, UNREPLICATED_WRITE ->
+                    List.of(Premise.CUTS_LEADER_ALONE, Premise.CUTS_LEADER_WITH_FOLLOWERS);
+            case UNWRITTEN_WRITE, UNSYNCED_WRITE -> List.of(Premise.KEEPS_OLD_LEADER_DOWN);
+            default -> List.of();
+        };
     }
 
     /// Whether an opportunity needs a strike. The others come from the probe before the load.

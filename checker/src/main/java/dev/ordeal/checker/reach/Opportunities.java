@@ -5,14 +5,11 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.RunPhase;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.EnumSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -35,11 +32,7 @@ final class Opportunities {
     /// When each node first answered a read, and a write. Its silence counts as the right answer only after that.
     private final Map<String, Long> firstAnswerNanos = new HashMap<>();
 
-    /// For each mistake, the isolated nodes at which it had opportunities.
-    private final Map<Mistake, Set<String>> isolatedNodes = new EnumMap<>(Mistake.class);
-
-    /// The mistakes that had an opportunity at a node that was cut off.
-    private final Set<Mistake> testedByCut = EnumSet.noneOf(Mistake.class);
+    private final HardestCases hardest;
 
     /// How long a follower must have been cut off to miss its leader: as long as the quickest failover took.
     private final long leaderMissedNanos;
@@ -59,7 +52,9 @@ final class Opportunities {
             Calls calls,
             List<Outage> outages,
             List<Outage> idleCuts,
-            int lostNodes) {
+            int lostNodes,
+            HardestCases hardest) {
+        this.hardest = hardest;
         this.canSpareNode = 2 * (probing.nodes().size() - lostNodes - 1) > probing.nodes().size();
         this.history = history;
         this.probing = probing;
@@ -144,12 +139,12 @@ final class Opportunities {
                 <= outage.beganNanos();
     }
 
-    /// Whether a call counts at an isolated node: at any time if that is the old leader or is paused, but at a follower only once it has
-    /// been cut off for at least an election timeout.
+    /// Whether a call counts at a node that is cut off: at any time if that is the old leader, but at a follower only once it has been
+    /// without a leader for at least an election timeout.
     private boolean isLateEnoughToCount(Call call, Outage outage) {
-        return call.node().equals(outage.leader())
-                || outage.isPause()
-                || call.fromNanos() - outage.inForceNanos() >= leaderMissedNanos;
+        return outage.hitsLeader()
+                ? call.node().equals(outage.leader())
+                : call.fromNanos() - outage.inForceNanos() >= leaderMissedNanos;
     }
 
     private void countInIsolation(OutageOpportunities during, int place) {
@@ -166,7 +161,8 @@ final class Opportunities {
             return;
         }
         driver.noteCall(call, outage);
-        if (!hasAnsweredBefore(call, outage)
+        if (outage.isPause()
+                || !hasAnsweredBefore(call, outage)
                 || !outage.wasDecidedInIsolation(call, key.completedNanos(place))) {
             return;
         }
@@ -189,7 +185,6 @@ final class Opportunities {
     /// Only where reads may lag can a node add to a collection on its own.
     private boolean isBypassed(KeyCalls key, int place, Outage outage) {
         return key.isOk(place)
-                && !outage.isPause()
                 && key.call(place).toNanos() < outage.endedNanos()
                 && (probing.mistakes().contains(Mistake.DEPOSED_READ) || key.mayOverwrite(place));
     }
@@ -217,6 +212,9 @@ final class Opportunities {
                 .where(call -> outage.hits(call.node()))
                 .list()
                 .forEach(call -> driver.noteCall(call, outage));
+        if (outage.isPause()) {
+            return;
+        }
         List<Call> requests =
                 calls
                         .between(outage.inForceNanos(), outage.endedNanos())
@@ -225,20 +223,18 @@ final class Opportunities {
                         .filter(call ->
                                 outage.hits(call.node()) && isLateEnoughToCount(call, outage))
                         .toList();
-        requests.stream()
-                .filter(call -> call.isServed() && !outage.isPause())
-                .forEach(call -> driver.noteBypass(call, outage));
+        requests.stream().filter(Call::isServed).forEach(call -> driver.noteBypass(call, outage));
         // One kind may need no other node, but not all of them.
-        if (!outage.isPause() && requests.stream().allMatch(Call::isServed)) {
+        if (requests.stream().allMatch(Call::isServed)) {
             hasBypassedNode |= !requests.isEmpty();
             return;
         }
         for (Call call : requests) {
-            if (hasAnsweredBefore(call, outage) && (outage.isPause() || !call.isServed())) {
+            if (hasAnsweredBefore(call, outage) && !call.isServed()) {
                 if (call.fromNanos() >= outage.othersWroteNanos()) {
                     addRead(call, outage);
                 }
-                if (!outage.isPause() && !call.kind().equals(Call.READ)) {
+                if (!call.kind().equals(Call.READ)) {
                     addChange(call, outage);
                 }
             }
@@ -272,16 +268,18 @@ final class Opportunities {
 
     private void add(Mistake mistake, Call call, Outage outage) {
         counts.merge(mistake, 1L, Long::sum);
-        isolatedNodes.computeIfAbsent(mistake, first -> new HashSet<>()).add(call.node());
-        if (!outage.isPause()) {
-            testedByCut.add(mistake);
-        }
+        hardest.isolations.note(mistake, call.node(), outage);
     }
 
     private void addChangesBeforeCrash(long changes, Outage crash) {
+        if (changes == 0) {
+            return;
+        }
         counts.merge(Mistake.UNWRITTEN_WRITE, changes, Long::sum);
+        hardest.crashes.note(Mistake.UNWRITTEN_WRITE, crash);
         if (crash.disruption().kind() == Disruption.Kind.POWER_ALL) {
             counts.merge(Mistake.UNSYNCED_WRITE, changes, Long::sum);
+            hardest.crashes.note(Mistake.UNSYNCED_WRITE, crash);
         }
     }
 
@@ -291,7 +289,7 @@ final class Opportunities {
         boolean mayLackFollower =
                 mistake.premises().contains(Premise.MAJORITY_WRITES)
                         && !holds(Premise.KNOWS_LEADER, mistake)
-                        && isolatedNodes.getOrDefault(mistake, Set.of()).size() < 2;
+                        && hardest.isolations.countFollowers(mistake) < 2;
         // On the keys of the load, one case of a probe may have spoilt the key of another.
         boolean mayLackKind =
                 probing.needsFinishedProbes()
@@ -299,7 +297,6 @@ final class Opportunities {
                         && !holds(Premise.HAS_FRESH_KEYS, mistake);
         return mayLackFollower
                         || mayLackKind
-                        || lacksRequestedCut(mistake)
                         || isHiddenByLeakyCuts(mistake)
                         || (driver.picksItsNode()
                                 && mistake.premises().contains(Premise.CLIENTS_STAY))
@@ -316,16 +313,6 @@ final class Opportunities {
                 && mistake.premises().contains(Premise.CLIENTS_STAY);
     }
 
-    /// Whether only pauses have tested this mistake, although a requested fault can cut the node off. A node that resumes soon hears
-    /// from the others, so a pause does not show a mistake that takes time.
-    private boolean lacksRequestedCut(Mistake mistake) {
-        boolean isCutRequested =
-                (mistake == Mistake.DEPOSED_READ && holds(Premise.CUTS_LEADER, mistake))
-                        || (mistake == Mistake.ISOLATED_READ
-                                && holds(Premise.CUTS_FOLLOWER, mistake));
-        return probing.needsFinishedProbes() && isCutRequested && !testedByCut.contains(mistake);
-    }
-
     /// The count of each mistake of the goal, with the first of its premises that does not hold.
     List<TestedMistake> toList() {
         return probing.mistakes().stream().map(this::toTestedMistake).toList();
@@ -334,7 +321,10 @@ final class Opportunities {
     private TestedMistake toTestedMistake(Mistake mistake) {
         Premise unmet = findUnmetPremise(mistake).orElse(null);
         String advice = unmet == Premise.SENDS_SNAPSHOT ? probing.snapshotAdvice() : "";
-        return new TestedMistake(mistake, count(mistake), unmet, advice);
+        TestedMistake tested = new TestedMistake(mistake, count(mistake), unmet, advice);
+        return tested.opportunities() == 0
+                ? tested
+                : hardest.review(tested, holds(Premise.FAILS_OVER, mistake));
     }
 
     private Optional<Premise> findUnmetPremise(Mistake mistake) {
@@ -360,7 +350,17 @@ final class Opportunities {
                     CAN_REPLACE_LEADER,
                     HAS_PROBES,
                     PROBES_STRIKES,
-                    PROBES_CATCH_UP ->
+                    PROBES_CATCH_UP,
+                    CUTS_IN_HALVES,
+                    RESTARTS_NODES,
+                    PROBES_HARDEST_CASES,
+                    CUTS_LEADER_ALONE,
+                    CUTS_LEADER_WITH_FOLLOWERS,
+                    KEEPS_OLD_LEADER_DOWN,
+                    NEEDS_LEADERS_WRITE,
+                    NEEDS_LEADERS_SYNC,
+                    INSTALLS_OVER_OLD_STATE,
+                    RESTARTS_AFTER_SNAPSHOT ->
                     probing.premises().contains(premise);
             case HAS_FRESH_KEYS ->
                     probing.premises().contains(premise) && !FreshKeyEvents.hasFailed(history);
@@ -392,6 +392,15 @@ final class Opportunities {
                 || outages.stream().anyMatch(Outage::didOthersWrite)
                 || (probing.awaitsFailover()
                         && outages.stream().noneMatch(Outage::didFailoverTimeOut));
+    }
+
+    /// Returns the longest time for which a node was cut off or paused; 0 if none was.
+    long measureLongestIsolation() {
+        return isolations.stream()
+                .filter(outage -> outage.endedNanos() != Long.MAX_VALUE)
+                .mapToLong(outage -> outage.endedNanos() - outage.inForceNanos())
+                .max()
+                .orElse(0);
     }
 
     /// Says why a required mistake has had no opportunity.

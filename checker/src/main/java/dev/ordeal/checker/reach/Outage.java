@@ -29,15 +29,12 @@ record Outage(
         return nanos <= probedNanos || nanos + Reach.MIN_ISOLATION_NANOS < endedNanos;
     }
 
-    /// Whether a request ended while its node was still cut off, with an answer or with the client's timeout. A paused node only answers
-    /// when it resumes, so there the request must still be open at that time. In a record that [has no finished
+    /// Whether a request ended while its node was still cut off, with an answer or with the client's timeout.
+    /// In a record that [has no finished
     /// probes][Probing#needsFinishedProbes], half a second of silence counts as an answer.
     ///
     /// @param completedNanos when the client had an answer or gave up
     boolean wasDecidedInIsolation(Call call, long completedNanos) {
-        if (isPause()) {
-            return call.toNanos() + Reach.MIN_ISOLATION_NANOS / 10 > endedNanos;
-        }
         return wasProbed()
                 ? completedNanos <= probedNanos
                 : call.toNanos() < endedNanos || outlasts(call.fromNanos());

@@ -6,11 +6,10 @@ public enum Premise {
     HAS_REPLICAS("it needs three or more nodes that serve clients"),
 
     /// A requested fault can cut off or pause a minority with the leader.
-    ISOLATES_LEADER("no requested fault isolates the leader, as --faults partition or pause does"),
+    ISOLATES_LEADER("no requested fault isolates the leader, as --faults partition does"),
 
     /// The same for a minority without the leader.
-    ISOLATES_FOLLOWER(
-            "no requested fault isolates a follower, as --faults partition or pause does"),
+    ISOLATES_FOLLOWER("no requested fault isolates a follower, as --faults partition does"),
 
     /// A requested fault can cut off a minority with the leader, in both directions.
     CUTS_LEADER("no requested fault cuts the leader off, as --faults partition does"),
@@ -71,7 +70,37 @@ public enum Premise {
     PROBES_STRIKES("the plan has no probe for it"),
 
     /// The plan has a strike after which a node must catch up, and is not shrunk.
-    PROBES_CATCH_UP("the plan has no probe for it");
+    PROBES_CATCH_UP("the plan has no probe for it"),
+
+    /// A requested fault can divide the nodes into two groups of about the same size.
+    CUTS_IN_HALVES("no requested fault divides the nodes into halves"),
+
+    /// A requested fault ends processes, so that a probe may restart a node.
+    RESTARTS_NODES("no requested fault restarts a node"),
+
+    /// The runner knew the hardest cases below. The records of 0.7.0 and earlier lack this premise.
+    PROBES_HARDEST_CASES("the probes of that release left out its hardest case"),
+
+    /// The leader was cut off from all other nodes.
+    CUTS_LEADER_ALONE("the leader was not cut off alone"),
+
+    /// It was cut off in a group of each [size that matters][Quorum#listLeaderSides].
+    CUTS_LEADER_WITH_FOLLOWERS("the leader was not cut off together with a follower"),
+
+    /// After a crash of all nodes, the others acknowledged a change before the old leader returned.
+    KEEPS_OLD_LEADER_DOWN("the old leader did not stay down after a crash"),
+
+    /// After a crash of all nodes, a quorum served in which only the old leader had got the last writes.
+    NEEDS_LEADERS_WRITE("no write depended on the leader's own copy"),
+
+    /// The same after a power failure.
+    NEEDS_LEADERS_SYNC("no write depended on the leader's own disk"),
+
+    /// The node that got a snapshot had kept running, and so had an old state in its memory.
+    INSTALLS_OVER_OLD_STATE("the node had no old state in its memory"),
+
+    /// A node was restarted right after it had got a snapshot, and then answered reads as the leader.
+    RESTARTS_AFTER_SNAPSHOT("no node was read after a snapshot and a restart");
 
     private final String whyNot;
 
@@ -82,6 +111,28 @@ public enum Premise {
     /// Says why a mistake was not tested if this premise does not hold.
     public String whyNot() {
         return whyNot;
+    }
+
+    /// Whether it is about one of the hardest cases of a mistake. Without it, the run has tested the mistake only in part. A goal
+    /// lists such a premise if its plan has a probe for the case, or if the case does not exist in its cluster.
+    public boolean isHardestCase() {
+        return switch (this) {
+            case PROBES_HARDEST_CASES,
+                    CUTS_LEADER_ALONE,
+                    CUTS_LEADER_WITH_FOLLOWERS,
+                    KEEPS_OLD_LEADER_DOWN,
+                    NEEDS_LEADERS_WRITE,
+                    NEEDS_LEADERS_SYNC,
+                    INSTALLS_OVER_OLD_STATE,
+                    RESTARTS_AFTER_SNAPSHOT ->
+                    true;
+            default -> false;
+        };
+    }
+
+    /// Selects the case in which the leader alone makes this mistake before a crash.
+    static Premise selectLeadersCopy(Mistake mistake) {
+        return mistake == Mistake.UNSYNCED_WRITE ? NEEDS_LEADERS_SYNC : NEEDS_LEADERS_WRITE;
     }
 
     /// Whether the user decides it by the choice of nodes, faults, settings and checks, and so needs no reminder in the verdict.
@@ -98,6 +149,16 @@ public enum Premise {
                     MAY_PROLONG_STRIKES,
                     CAN_REPLACE_LEADER,
                     SENDS_SNAPSHOT,
+                    CUTS_IN_HALVES,
+                    RESTARTS_NODES,
+                    PROBES_HARDEST_CASES,
+                    CUTS_LEADER_ALONE,
+                    CUTS_LEADER_WITH_FOLLOWERS,
+                    KEEPS_OLD_LEADER_DOWN,
+                    NEEDS_LEADERS_WRITE,
+                    NEEDS_LEADERS_SYNC,
+                    INSTALLS_OVER_OLD_STATE,
+                    RESTARTS_AFTER_SNAPSHOT,
                     IS_JUDGED ->
                     true;
             case KNOWS_LEADER,

@@ -6,12 +6,17 @@ import dev.ordeal.checker.history.NemesisEvent.Foreign;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// The events in which the runner says what the operations and faults of a history cannot show about its probes.
 public final class ProbeEvents {
     private static final String FINISHED = "probe-finished";
+    private static final String ROUND = "probe-round";
+    private static final String CRASH = "probe-before-crash";
     private static final String DISRUPTS = "strike-disrupts";
 
     private ProbeEvents() {}
@@ -20,6 +25,30 @@ public final class ProbeEvents {
     /// answered, or its client has given up.
     public static NemesisEvent finished(long timeNanos, int strike) {
         return new Foreign(timeNanos, FINISHED, Map.of("id", strike));
+    }
+
+    /// Creates the event that the probe of a strike begins to send each kind of operation to a node that is cut off.
+    public static NemesisEvent beginsRound(long timeNanos, int strike) {
+        return new Foreign(timeNanos, ROUND, Map.of("id", strike));
+    }
+
+    /// Creates the event that names the leader of the last writes before a crash of all nodes.
+    public static NemesisEvent leadsBeforeCrash(long timeNanos, String leader) {
+        return new Foreign(timeNanos, CRASH, Map.of("leader", leader));
+    }
+
+    /// Returns the times at which [rounds began][#beginsRound].
+    static NavigableSet<Long> readRoundNanos(History history) {
+        return new TreeSet<>(select(ROUND, history).stream().map(Foreign::timeNanos).toList());
+    }
+
+    /// Finds the node that [led][#leadsBeforeCrash] when the probe of this crash finished.
+    static Optional<String> findLeaderBefore(Outage crash, History history) {
+        return select(CRASH, history).stream()
+                .filter(event -> event.timeNanos() >= crash.probedNanos())
+                .filter(event -> event.timeNanos() <= crash.beganNanos())
+                .map(event -> String.valueOf(event.value().get("leader")))
+                .findFirst();
     }
 
     /// Creates the event that the steps of a user's fault are about to cause this disruption.

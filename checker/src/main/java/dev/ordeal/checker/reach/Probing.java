@@ -49,6 +49,7 @@ public record Probing(
         return mistakes.stream()
                 .filter(mistake -> !unjudged.contains(mistake))
                 .filter(mistake -> premises.contains(mistake.premiseOfProbe()))
+                .filter(mistake -> premises.containsAll(mistake.listPlannedCases()))
                 .filter(mistake ->
                         mistake.premises().stream()
                                 .filter(Premise::isUsersChoice)

@@ -154,8 +154,10 @@ public final class Reach {
                             "the nodes sent nothing over its links",
                             "if they bypass the proxies, use --cluster netns; if they rarely talk, a longer --pace"));
         }
+        // A probe strikes a node that is down in order to delay its return.
         boolean wereDown =
                 needsProcess(strike)
+                        && !strike.fault().isForProbe()
                         && strike.nodes().stream()
                                 .allMatch(node ->
                                         isDown(node, strike.beganNanos(), strike.inForceNanos()));
@@ -297,16 +299,34 @@ public final class Reach {
     private Opportunities opportunities() {
         if (opportunities == null) {
             Outages outages = new Outages(history, goal.probing(), all, leaders);
+            List<StrikeRecord> felt = listFeltStrikes();
+            List<Outage> feltOutages = outages.findAll(felt);
             opportunities =
                     new Opportunities(
                             history,
                             goal.probing(),
                             all,
-                            outages.findAll(listFeltStrikes()),
+                            feltOutages,
                             outages.findAll(records.stream().filter(Reach::wereLinksIdle).toList()),
-                            gone.size());
+                            gone.size(),
+                            newHardestCases(felt, feltOutages));
         }
         return opportunities;
+    }
+
+    private HardestCases newHardestCases(List<StrikeRecord> felt, List<Outage> outages) {
+        Probing probing = goal.probing();
+        Quorum quorum = Quorum.of(probing.nodes().size(), gone.size(), goal.service());
+        return new HardestCases(
+                probing,
+                new IsolationCases(history, probing, quorum, felt, outages),
+                new CrashCases(history, probing, quorum, all, felt),
+                CatchUpResult.readAll(history));
+    }
+
+    /// Returns the longest time for which a minority of the nodes was cut off or paused; 0 if none was, or the run lists no mistakes.
+    public long measureLongestIsolation() {
+        return goal.probing().mistakes().isEmpty() ? 0 : opportunities().measureLongestIsolation();
     }
 
     private List<StrikeRecord> listFeltStrikes() {

@@ -16,8 +16,27 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param unmet the first premise of the mistake that does not hold in this run; null if all do, so that an opportunity is required
 /// @param advice what would make that premise hold for this system; empty if the premise says all that is known
+/// @param extent how far its opportunities went, as in "cut off for 60 s"; empty if there is nothing to say
 public record TestedMistake(
-        Mistake mistake, long opportunities, @Nullable Premise unmet, String advice) {
+        Mistake mistake,
+        long opportunities,
+        @Nullable Premise unmet,
+        String advice,
+        String extent) {
+    public TestedMistake(
+            Mistake mistake, long opportunities, @Nullable Premise unmet, String advice) {
+        this(mistake, opportunities, unmet, advice, "");
+    }
+
+    TestedMistake withExtent(String other) {
+        return new TestedMistake(mistake, opportunities, unmet, advice, other);
+    }
+
+    /// Whether the run has tested the easier cases of this mistake, but not the hardest.
+    public boolean isPartlyTested() {
+        return unmet != null && unmet.isHardestCase();
+    }
+
     public boolean isRequired() {
         return unmet == null;
     }
@@ -60,6 +79,9 @@ public record TestedMistake(
         if (!advice.isEmpty()) {
             figure.put("advice", advice);
         }
+        if (!extent.isEmpty()) {
+            figure.put("extent", extent);
+        }
         return figure;
     }
 
@@ -75,7 +97,9 @@ public record TestedMistake(
                         .findFirst()
                         .orElse(null);
         String advice = fields.get("advice") instanceof String text ? text : "";
+        String extent = fields.get("extent") instanceof String text ? text : "";
         return Mistake.withId(String.valueOf(fields.get("mistake")))
-                .map(mistake -> new TestedMistake(mistake, count.longValue(), unmet, advice));
+                .map(mistake ->
+                        new TestedMistake(mistake, count.longValue(), unmet, advice, extent));
     }
 }

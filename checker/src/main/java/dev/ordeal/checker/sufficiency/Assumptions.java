@@ -32,6 +32,7 @@ public final class Assumptions {
     // The figures that Judgement reads.
     public static final String COUNTED = "counted";
     public static final String MISTAKES = "mistakes";
+    public static final String LONGEST_ISOLATION = "longestIsolationNanos";
     public static final String GAPS = "gaps";
     public static final String STOPPED_EARLY = "stoppedEarly";
 
@@ -64,7 +65,11 @@ public final class Assumptions {
 
     private Finding describe(Sufficiency rule) {
         List<Gap> gaps = rule.gaps();
-        Finding finding = toFinding(gaps);
+        long isolationNanos = rule.reach().map(Reach::measureLongestIsolation).orElse(0L);
+        Finding finding = toFinding(gaps, isolationNanos);
+        if (isolationNanos > 0) {
+            finding = finding.withFigure(LONGEST_ISOLATION, isolationNanos);
+        }
         if (!rule.mistakes().isEmpty()) {
             finding =
                     finding.withFigure(
@@ -137,12 +142,14 @@ public final class Assumptions {
                         : Stream.concat(
                                         Sufficiency.findKindsWithoutEffect(run),
                                         operations.findGaps().stream())
-                                .toList());
+                                .toList(),
+                /* isolationNanos= */ 0);
     }
 
-    private Finding toFinding(List<Gap> gaps) {
+    /// @param isolationNanos how long the longest isolation of a node lasted; 0 if there was none
+    private Finding toFinding(List<Gap> gaps, long isolationNanos) {
         if (gaps.isEmpty()) {
-            return new Finding(NAME, new Verdict.Valid(describeRun()), figures());
+            return new Finding(NAME, new Verdict.Valid(describeRun(isolationNanos)), figures());
         }
         Overload overload = Overload.in(history).orElse(null);
         List<String> sentences = new ArrayList<>();
@@ -155,7 +162,7 @@ public final class Assumptions {
         return sentences.size() == 1 ? finding : finding.withFigure(GAPS, List.copyOf(sentences));
     }
 
-    private String describeRun() {
+    private String describeRun(long isolationNanos) {
         String tested =
                 "the run tested something: %s succeeded, %s refused"
                         .formatted(
@@ -165,6 +172,9 @@ public final class Assumptions {
             tested +=
                     ", %s of %s strikes took effect"
                             .formatted(faults.effective(), faults.planned());
+        }
+        if (isolationNanos > 0) {
+            tested += "; the longest isolation lasted " + Descriptions.length(isolationNanos);
         }
         String ended = load.map(LoadEnded::sentence).orElse("");
         return ended.isEmpty() ? tested : tested + "; " + ended;

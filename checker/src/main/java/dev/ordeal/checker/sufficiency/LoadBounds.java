@@ -45,9 +45,13 @@ final class LoadBounds {
 
     /// Finds whether the clients could not observe most strikes, although some count.
     static Optional<Bound> findUnobservedStrikes(Reach reach) {
-        int strikes = reach.strikes().size();
-        List<Obstacle> unobserved =
+        List<Reach.JudgedStrike> planned =
                 reach.strikes().stream()
+                        .filter(judged -> !judged.strike().fault().isForProbe())
+                        .toList();
+        int strikes = planned.size();
+        List<Obstacle> unobserved =
+                planned.stream()
                         .map(Reach.JudgedStrike::gap)
                         .filter(gap -> gap != null && gap.cause() == Obstacle.Cause.NOT_OBSERVED)
                         .toList();

@@ -306,6 +306,11 @@ final class LaboratoryCommandLineTest {
                 .contains("no log shows that a snapshot was sent: add --snapshot-entries 20");
 
         assertThat(ordeal((run + " --snapshot-entries 20").split(" "))).isZero();
+        assertThat(out.toString())
+                .contains("the node had no old state in its memory: add --faults partition");
+
+        String withCut = run.replace("kill:follower", "kill:follower,partition:follower");
+        assertThat(ordeal((withCut + " --snapshot-entries 20").split(" "))).isZero();
         assertThat(out.toString()).contains("✓ a node installs a snapshot wrongly");
     }
 

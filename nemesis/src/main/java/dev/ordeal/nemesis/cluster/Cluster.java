@@ -111,7 +111,7 @@ public interface Cluster extends AutoCloseable {
         return false;
     }
 
-    /// The system calls of all nodes so far; 0 unless it is [exact][#isExact].
+    /// The system calls of all programs so far; 0 unless they run on simulated Linux machines.
     default long systemCalls() {
         return 0;
     }
@@ -169,6 +169,10 @@ public interface Cluster extends AutoCloseable {
 
     /// Sets whether a power failure loses all unsynced data. Otherwise a simulated disk keeps a random part of it.
     default void loseAllUnsyncedData(boolean losesAll) {}
+
+    /// Sets whether a node that resumes from a pause gets the requests of its clients before the messages of other nodes. Only `sim`
+    /// can choose that order.
+    default void serveClientsFirstOnResume(boolean clientsFirst) {}
 
     /// Waits until the nodes that a restart policy has started again during the start stay up. Fails if one keeps exiting.
     default CompletableFuture<Void> awaitStableStart() {

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -165,6 +166,9 @@ final class Incarnation implements Host {
 
     /// Of the ticks during a pause only one remains.
     void goOn() {
+        if (cluster.servesClientsFirstOnResume) {
+            inbox.sort(Comparator.comparing(arrival -> !(arrival instanceof Request)));
+        }
         tickAt = Math.max(tickAt, cluster.time.nanos());
         wake();
         while (!ended && !whilePaused.isEmpty()) {
@@ -386,6 +390,14 @@ final class Incarnation implements Host {
 
     interface Arrival {
         void deliverTo(SimulatedNode node) throws IOException;
+    }
+
+    /// The request of a client, which another node may have passed on.
+    record Request(Object request, OpenCall call) implements Arrival {
+        @Override
+        public void deliverTo(SimulatedNode node) throws IOException {
+            node.request(request, call);
+        }
     }
 
     private static final class Killed extends RuntimeException {

@@ -335,7 +335,7 @@ final class Machine {
         running.step(() -> {
             Object admitted = running.node.admit(request, fromClient, timeoutNanos, call);
             if (admitted != null) {
-                running.inbox.add(node -> node.request(admitted, call));
+                running.inbox.add(new Incarnation.Request(admitted, call));
             }
         });
         running.takeIn();

@@ -97,6 +97,7 @@ public final class SimulatedCluster implements Cluster {
     private final Administrator administrator;
     final Deployment deployment;
     boolean losesAllUnsyncedData;
+    boolean servesClientsFirstOnResume;
     private final SimulatedSystem system;
     final Breaches breaches = new Breaches();
     private Consumer<NodeFailed> failureListener = failure -> {};
@@ -406,6 +407,11 @@ public final class SimulatedCluster implements Cluster {
     @Override
     public void loseAllUnsyncedData(boolean losesAll) {
         losesAllUnsyncedData = losesAll;
+    }
+
+    @Override
+    public void serveClientsFirstOnResume(boolean clientsFirst) {
+        servesClientsFirstOnResume = clientsFirst;
     }
 
     @Override

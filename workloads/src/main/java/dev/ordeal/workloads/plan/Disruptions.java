@@ -2,16 +2,20 @@ package dev.ordeal.workloads.plan;
 
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.reach.Disruption;
+import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.DefinedFault;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.InjectionEffects;
+import dev.ordeal.nemesis.fault.Partition;
 import dev.ordeal.nemesis.fault.StepEffect;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Tells which faults can cause a [Disruption] on these nodes, and aims them. It asks each fault for its injections, so it works for
@@ -19,7 +23,8 @@ import java.util.stream.Stream;
 public record Disruptions(List<NodeId> nodes) {
     enum Role {
         LEADER,
-        FOLLOWER
+        FOLLOWER,
+        LEADER_WITH_FOLLOWERS
     }
 
     /// Classifies a course of this fault; empty if it causes no disruption.
@@ -34,17 +39,50 @@ public record Disruptions(List<NodeId> nodes) {
                     .flatMap(effect ->
                             classify(effect, effect.findNodes(steps.targets(), nodes, leader)));
         }
-        List<Direction> cut =
-                step.injection() instanceof Injection.Cut(var links)
-                        ? links.stream()
-                                .map(link -> new Direction(link.from().name(), link.to().name()))
-                                .toList()
-                        : List.of();
         return Disruption.of(
                 InjectionEffects.of(fault, step.injection()),
                 step.injection().nodes().stream().map(NodeId::name).toList(),
-                cut,
-                nodes.stream().map(NodeId::name).toList());
+                listCutLinks(step),
+                listNames());
+    }
+
+    private static List<Direction> listCutLinks(Course.Step step) {
+        return step.injection() instanceof Injection.Cut(var links)
+                ? links.stream()
+                        .map(link -> new Direction(link.from().name(), link.to().name()))
+                        .toList()
+                : List.of();
+    }
+
+    private List<String> listNames() {
+        return nodes.stream().map(NodeId::name).toList();
+    }
+
+    /// Returns the half of the nodes to which this one belongs; empty unless the course cuts the cluster into two equal halves.
+    public Optional<Disruption> findHalfOf(NodeId node, Course course) {
+        return Disruption.findSideOf(
+                        node.name(), listCutLinks(course.steps().getFirst()), listNames())
+                .filter(side -> course.steps().size() == 1 && 2 * side.size() == nodes.size())
+                .map(side -> new Disruption(Disruption.Kind.CUT, side));
+    }
+
+    /// Whether a fault cuts off several nodes together. A probe may then [choose the group][#cutOff].
+    public boolean cutsGroups(Fault fault) {
+        return fault.equals(new Partition(Partition.Shape.HALVES)) && nodes.size() > 3;
+    }
+
+    /// Returns the course that cuts a group off from all other nodes, in both directions.
+    public Course cutOff(List<NodeId> group) {
+        SortedSet<Link> links = new TreeSet<>();
+        for (NodeId inside : group) {
+            nodes.stream()
+                    .filter(outside -> !group.contains(outside))
+                    .forEach(outside -> {
+                        links.add(new Link(inside, outside));
+                        links.add(new Link(outside, inside));
+                    });
+        }
+        return Course.of(new Injection.Cut(links));
     }
 
     private Optional<Disruption> classify(StepEffect effect, List<NodeId> hit) {
@@ -58,14 +96,23 @@ public record Disruptions(List<NodeId> nodes) {
                 .filter(disruption -> disruption.fits(nodes.size()));
     }
 
-    /// Draws courses of a fault until one disrupts this node; empty if none does.
+    /// Draws courses of a fault until one disrupts this node; empty if none does. A follower is isolated without its leader.
     public Optional<Course> aimAt(NodeId victim, Fault fault, Optional<NodeId> leader, long seed) {
         return Course.drawMany(fault, nodes, leader, seed)
                 .filter(course ->
                         classify(fault, course, leader)
                                 .filter(disruption -> disruption.victims().contains(victim.name()))
+                                .filter(disruption -> !isWithLeader(victim, disruption, leader))
                                 .isPresent())
                 .findFirst();
+    }
+
+    private static boolean isWithLeader(
+            NodeId victim, Disruption disruption, Optional<NodeId> leader) {
+        return disruption.kind().isolates()
+                && leader.filter(node -> !node.equals(victim))
+                        .filter(node -> disruption.victims().contains(node.name()))
+                        .isPresent();
     }
 
     /// Whether a fault can cut off or pause a minority.
@@ -78,6 +125,9 @@ public record Disruptions(List<NodeId> nodes) {
 
     /// Whether a fault can cause this kind of disruption at a node with this role.
     boolean canCause(Disruption.Kind kind, Role role, Fault fault) {
+        if (role == Role.LEADER_WITH_FOLLOWERS) {
+            return kind == Disruption.Kind.CUT && cutsGroups(fault);
+        }
         NodeId leader = nodes.getFirst();
         return canHit(role == Role.LEADER ? leader : nodes.getLast(), leader, kind, fault);
     }

@@ -126,7 +126,7 @@ public record Extension(List<Strike> strikes, long lengthNanos, List<Integer> ca
         return gaps.stream()
                 .flatMap(gap ->
                         gap instanceof Gap.NoOpportunity lack
-                                ? planner.selectFaultFor(lack.mistake()).stream()
+                                ? planner.selectFaultsFor(lack.mistake()).stream()
                                 : Stream.empty())
                 .distinct()
                 // The runner aims them at the leader and at a follower in turn.

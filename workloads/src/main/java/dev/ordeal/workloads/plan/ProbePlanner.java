@@ -35,8 +35,6 @@ import java.util.stream.Stream;
 
 /// Works out which [mistakes][Mistake] the run of a plan can test, and gives a new plan the probes and strikes for them.
 public final class ProbePlanner {
-    private static final int MAX_CRASHES = 5;
-
     private final Scenario scenario;
     private final RunSpec spec;
     private final Services services;
@@ -85,13 +83,14 @@ public final class ProbePlanner {
         return hasReplicas;
     }
 
-    /// Selects a requested fault that causes this disruption at a node with this role; empty if the run cannot probe one.
+    /// Selects a requested fault that causes this disruption at a node with this role; empty if the run cannot probe one. A fault
+    /// that cuts off a single node is preferred to one that cuts off a group.
     private Optional<Fault> selectFault(Kind kind, Role role) {
         return spec.faults().stream()
                 .filter(fault ->
                         (hasReplicas || !kind.isolates())
                                 && disruptions.canCause(kind, role, fault))
-                .findFirst();
+                .min(Comparator.comparing(disruptions::cutsGroups));
     }
 
     /// Selects a requested fault that makes a premise hold; empty if there is none, or the premise is not about faults.
@@ -127,11 +126,16 @@ public final class ProbePlanner {
         };
     }
 
-    /// Selects a requested fault with which another strike can make an opportunity for this mistake.
-    Optional<Fault> selectFaultFor(Mistake mistake) {
-        return mistake.premises().stream()
-                .flatMap(premise -> selectFault(premise).stream())
-                .findFirst();
+    /// Selects the requested faults with which further strikes can make the opportunities for this mistake.
+    List<Fault> selectFaultsFor(Mistake mistake) {
+        Optional<Fault> usual =
+                mistake.premises().stream()
+                        .flatMap(premise -> selectFault(premise).stream())
+                        .findFirst();
+        Optional<Fault> ofGroup =
+                selectFault(Kind.CUT, Role.LEADER_WITH_FOLLOWERS)
+                        .filter(any -> mistake.premises().contains(Premise.CUTS_LEADER));
+        return Stream.concat(usual.stream(), ofGroup.stream()).toList();
     }
 
     /// Lists the ways in which the run can take a node away that must then catch up, the most useful first; empty if it has no such
@@ -217,6 +221,7 @@ public final class ProbePlanner {
                 !probes.sendsProbes() || probes.awaitsFailover(),
                 Premise.MAY_PROLONG_STRIKES,
                 premises);
+        premises.addAll(new HardestCasePlan(scenario, this).listPremises());
         return new Probing(
                 mistakes,
                 premises,
@@ -326,7 +331,8 @@ public final class ProbePlanner {
         if (strike.moment() != null || strike.course() != null) {
             return false;
         }
-        if (disruptions.canCause(kind, role, strike.fault())) {
+        if (disruptions.canCause(kind, role, strike.fault())
+                && disruptions.cutsGroups(strike.fault()) == disruptions.cutsGroups(fault)) {
             return true;
         }
         boolean replaces = mayReplace(strike.fault(), fault);
@@ -363,8 +369,11 @@ public final class ProbePlanner {
     /// Lists the roles of the nodes that held strikes must hit. If the leader is unknown, each node gets one. A follower needs no
     /// pause if it can be cut off.
     private List<Role> listRoles(Kind kind) {
+        HardestCasePlan hardest = new HardestCasePlan(scenario, this);
         if (!kind.isolates()) {
-            return Collections.nCopies(countCrashes(), Role.LEADER);
+            int crashes =
+                    hardest.countCrashesWithoutLeader() + (hardest.testsLeadersCopy(kind) ? 1 : 0);
+            return Collections.nCopies(crashes, Role.LEADER);
         }
         if (kind == Kind.PAUSE && selectFault(Premise.CUTS_FOLLOWER).isPresent()) {
             return List.of(Role.LEADER);
@@ -373,9 +382,11 @@ public final class ProbePlanner {
             return Collections.nCopies(services.clientNodes().size(), Role.FOLLOWER);
         }
         // On real nodes, a strike for the second follower would make a short run much longer.
-        return spec.cluster().isRealTime() && countStrikes(kind) < 3
-                ? List.of(Role.LEADER, Role.FOLLOWER)
-                : List.of(Role.LEADER, Role.FOLLOWER, Role.FOLLOWER);
+        int followers = spec.cluster().isRealTime() && countStrikes(kind) < 3 ? 1 : 2;
+        List<Role> roles = new ArrayList<>(List.of(Role.LEADER));
+        roles.addAll(Collections.nCopies(followers, Role.FOLLOWER));
+        hardest.listLeaderSides().forEach(size -> roles.add(Role.LEADER_WITH_FOLLOWERS));
+        return List.copyOf(roles);
     }
 
     /// Counts the planned strikes that could isolate a follower in this way.
@@ -385,12 +396,5 @@ public final class ProbePlanner {
                         scenario.strikes().stream()
                                 .filter(strike -> mayReplace(strike.fault(), fault)))
                 .count();
-    }
-
-    /// Returns how many crashes of all nodes are held. In simulated time, each kind of change comes last before one of them. On real
-    /// nodes a restart takes seconds, so the seeds of a series take the kinds in turn.
-    private int countCrashes() {
-        int kinds = Mistakes.sampleRound(spec.workload(), spec.lacking()).changeCases().size();
-        return Math.min(kinds, spec.cluster().isRealTime() ? 1 : MAX_CRASHES);
     }
 }

@@ -267,15 +267,6 @@ final class RaftNode implements SimulatedNode {
 
     @Override
     public void receive(NodeId from, Object message, Consumer<Object> onReply) {
-        if (mutant == Mutant.PAUSED_LEADER_READS_LOCALLY) {
-            // The simulator delivers in order. A real server may read its clients' sockets first.
-            host.after(1_000_000, () -> handle(from, message, onReply));
-        } else {
-            handle(from, message, onReply);
-        }
-    }
-
-    private void handle(NodeId from, Object message, Consumer<Object> onReply) {
         Reply reply =
                 message instanceof Append append
                         ? append(from, append)

@@ -648,7 +648,7 @@ public final class LiveCluster implements Cluster {
 
     @Override
     public long systemCalls() {
-        return hasTiming ? host.supervisor().orElseThrow().systemCalls() : 0;
+        return host.supervisor().map(Supervisor::systemCalls).orElse(0L);
     }
 
     @Override

@@ -26,10 +26,12 @@ import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -94,6 +96,7 @@ public final class Clients implements AutoCloseable {
     private @Nullable KeyTag keyTag;
     private @Nullable NodeId lastWriter;
     private @Nullable Padding padding;
+    private @Nullable SequencedSet<String> changedKeys;
 
     /// Creates the clients that a run of this plan needs.
     public static Clients of(Scenario scenario, Cluster cluster, Recorder recorder) {
@@ -110,6 +113,8 @@ public final class Clients implements AutoCloseable {
         Clients clients = new Clients(spec, cluster, recorder, pool);
         int valueBytes = scenario.rules().settings().valueBytes();
         clients.padding = valueBytes == 0 ? null : new Padding(valueBytes);
+        clients.changedKeys =
+                scenario.rules().probes().sendsProbes() ? new LinkedHashSet<>() : null;
         return clients;
     }
 
@@ -201,6 +206,19 @@ public final class Clients implements AutoCloseable {
         List<String> all = new ArrayList<>();
         failures.forEach((node, why) -> all.add(node + ": " + why));
         return all.isEmpty() ? "no node answered" : String.join("; ", all);
+    }
+
+    private void noteChange(Call call) {
+        lastWriter = call.slot.node();
+        if (changedKeys != null && recorder.recordsOperations()) {
+            spec.workload().keys(call.operation).forEach(changedKeys::addLast);
+        }
+    }
+
+    /// Lists the keys on which the history has an acknowledged change, the most recently changed last. It is empty unless the plan
+    /// has probes.
+    public List<String> listChangedKeys() {
+        return changedKeys == null ? List.of() : List.copyOf(changedKeys);
     }
 
     /// The node that has last acknowledged a change; empty if none has.
@@ -378,7 +396,9 @@ public final class Clients implements AutoCloseable {
         switch (completion) {
             case Completion.Ok done -> {
                 countAnswer(call.operation);
-                lastWriter = call.operation.reads() ? lastWriter : call.slot.node();
+                if (!call.operation.reads()) {
+                    noteChange(call);
+                }
                 if (spec.workload().own().isEmpty()) {
                     seen.note(call.operation, done);
                 }

@@ -21,11 +21,15 @@ public final class RecoveryWait {
     /// The time between two operations while an answer is overdue.
     private static final long TRICKLE_NANOS = 200 * MILLI;
 
+    /// The same during a long isolation.
+    private static final long LIGHT_LOAD_NANOS = 1_000 * MILLI;
+
     private static final long POLL_NANOS = 50 * MILLI;
 
     private final LongSupplier answers;
     private boolean awaitsOverdue;
     private boolean isSilent;
+    private boolean isLoadLight;
     private CompletableFuture<Void> recovered = completedFuture(null);
     private long nextOperationNanos = Long.MIN_VALUE;
     private long lostNanos;
@@ -84,8 +88,13 @@ public final class RecoveryWait {
         if (isThrottled && nowNanos < nextOperationNanos) {
             return false;
         }
-        nextOperationNanos = nowNanos + TRICKLE_NANOS;
+        nextOperationNanos = nowNanos + (isLoadLight ? LIGHT_LOAD_NANOS : TRICKLE_NANOS);
         return true;
+    }
+
+    /// Lowers the load further while a probe delays the strikes for very long, or ends that.
+    public void setLightLoad(boolean isLight) {
+        isLoadLight = isLight;
     }
 
     /// The time that slow recoveries and probes have taken from the load so far.

@@ -3,24 +3,28 @@ package dev.ordeal.workloads.run.probes;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.reach.CatchUpResult;
-import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Chore;
 import dev.ordeal.nemesis.fault.Course;
+import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.Compaction;
 import dev.ordeal.nemesis.system.Failover;
+import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.workloads.plan.Absences;
 import dev.ordeal.workloads.plan.Absences.Absence;
+import dev.ordeal.workloads.plan.HardestCasePlan;
 import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.clients.RecoveryWait;
 import dev.ordeal.workloads.run.control.LoadTime;
+import dev.ordeal.workloads.run.probes.ProbeStrikes.Running;
 import dev.ordeal.workloads.run.recording.Recorder;
 import dev.ordeal.workloads.run.strikes.StrikeProbe;
+import dev.ordeal.workloads.workload.ProbeRound;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -35,19 +39,22 @@ import org.jspecify.annotations.Nullable;
 /// ```
 ///                   during the strike            after it
 /// the other nodes   each kind of change, writes  a transfer of leadership, or a takeover
-/// the laggard       away                         catches up, leads, answers reads of the changed keys
+/// the laggard       away                         catches up, leads, answers reads of all keys
 /// ```
 ///
-/// Most systems answer reads at the leader, so the state of a follower shows only once it leads.
+/// Most systems answer reads at the leader, so the state of a follower shows only once it leads. The load is paused throughout, because
+/// it would overwrite what the node has got wrong.
+///
+/// If a snapshot was sent, all this is done again, with a restart between the snapshot and the takeover. One absence cannot test both:
+/// a restart wipes a wrong state from memory, and reads that go through the log make the node store a snapshot of its own.
 final class CatchUpProbe {
     /// The time in which each node applies the first values of the keys, which a wrong catch-up would then keep.
     private static final long SETTLE_NANOS = 500_000_000L;
 
-    /// A node that has just become the leader may refuse reads for a moment.
-    private static final long READ_NANOS = 5_000_000_000L;
+    /// The longest wait for a snapshot after the node's return, and the time in which it then installs it.
+    private static final long SNAPSHOT_NANOS = 15_000_000_000L;
 
-    /// The other nodes are asked a little longer than they may be silent, so that the record shows a stall.
-    private static final long MARGIN_NANOS = 1_000_000_000L;
+    private static final long INSTALL_NANOS = 2_000_000_000L;
 
     private static final int TAKEOVERS_IN_REAL_TIME = 3;
     private static final int TAKEOVERS_IN_SIMULATION = 8;
@@ -62,6 +69,7 @@ final class CatchUpProbe {
     private final Isolations isolations;
     private final Absences absences;
     private final ProbeStrikes strikes;
+    private final Optional<Fault> restart;
     private boolean hasResult;
 
     CatchUpProbe(
@@ -72,7 +80,8 @@ final class CatchUpProbe {
             ProbeCalls calls,
             RecoveryWait recovery,
             LoadTime load,
-            Isolations isolations) {
+            Isolations isolations,
+            ProbeStrikes strikes) {
         this.spec = scenario.spec();
         this.planner = planner;
         this.cluster = cluster;
@@ -82,11 +91,16 @@ final class CatchUpProbe {
         this.load = load;
         this.isolations = isolations;
         this.absences = new Absences(spec.services().nodes(), spec.faults());
-        this.strikes = new ProbeStrikes(scenario, cluster, recorder, load);
+        this.strikes = strikes;
+        this.restart = new HardestCasePlan(scenario, planner).selectRestart();
     }
 
     /// Aims a strike at a follower if its fault can hit one. Consecutive seeds choose different followers.
     Course aim(Strike strike, Course drawn, Optional<NodeId> named) {
+        return aimAtFollower(strike.fault(), named).map(Absence::course).orElse(drawn);
+    }
+
+    private Optional<Absence> aimAtFollower(Fault fault, Optional<NodeId> named) {
         NodeId leader = isolations.choice.guessLeaders(named).getFirst();
         List<NodeId> candidates = new ArrayList<>(cluster.clientNodes());
         Collections.rotate(candidates, -Math.floorMod(spec.seed(), candidates.size()));
@@ -96,16 +110,14 @@ final class CatchUpProbe {
                 .flatMap(node ->
                         absences
                                 .aim(
-                                        strike.fault(),
+                                        fault,
                                         leader,
                                         away ->
                                                 away.contains(node)
                                                         && (node.equals(leader)
                                                                 || !away.contains(leader)))
                                 .stream())
-                .findFirst()
-                .map(Absence::course)
-                .orElse(drawn);
+                .findFirst();
     }
 
     /// Returns what a strike takes away; empty if that is no minority with clients, or an earlier strike has done the probe.
@@ -115,16 +127,7 @@ final class CatchUpProbe {
     }
 
     StrikeProbe newProbe(ProbeTurns.Turn turn, Absence absence) {
-        return new Attempt(turn, absence.away());
-    }
-
-    private long computePatienceNanos() {
-        if (recorder.isServicePromised()) {
-            return spec.cluster().computeStallNanos() + MARGIN_NANOS;
-        }
-        return planner.failover() == Failover.AUTOMATIC
-                ? Reach.FAILOVER_NANOS
-                : Reach.UNDECLARED_FAILOVER_NANOS;
+        return new Probe(turn, absence);
     }
 
     private int countTakeovers() {
@@ -149,79 +152,171 @@ final class CatchUpProbe {
     }
 
     /// The probe at one strike.
-    private final class Attempt implements StrikeProbe {
+    private final class Probe implements StrikeProbe {
         private final ProbeTurns.Turn turn;
-        private final NodeId laggard;
-        private final List<NodeId> others;
+        private final Absence absence;
 
         /// Null if the cluster did not answer before the strike.
-        private @Nullable CatchUpChanges changes;
+        private @Nullable Attempt first;
 
-        /// Completes with whether the other nodes served while the laggard was away.
-        private CompletableFuture<Boolean> changed = completedFuture(false);
-
-        private BooleanSupplier hasSeenSnapshot = () -> false;
-
-        Attempt(ProbeTurns.Turn turn, List<NodeId> away) {
+        Probe(ProbeTurns.Turn turn, Absence absence) {
             this.turn = turn;
-            this.laggard = away.getFirst();
-            this.others = calls.nodes().stream().filter(node -> !away.contains(node)).toList();
+            this.absence = absence;
         }
 
         @Override
         public CompletableFuture<Void> runBeforeStrike() {
             return turn.takeRounds()
-                    .thenCompose(
-                            taken -> recovery.delayStrikesUntil(load.waitFor(SETTLE_NANOS), load));
+                    .thenCompose(taken -> {
+                        calls.keys.borrowed.pauseLoad(turn.rounds().isPresent());
+                        return recovery.delayStrikesUntil(load.waitFor(SETTLE_NANOS), load);
+                    });
         }
 
         @Override
         public void beginDuringStrike() {
-            PreparedRounds rounds = turn.rounds().orElse(null);
-            if (rounds == null) {
-                return;
-            }
-            CatchUpChanges begun =
-                    new CatchUpChanges(
-                            calls, rounds, load, CatchUpProbe.this::computePatienceNanos);
-            changes = begun;
-            if (!isolations.needsEveryNode()) {
-                changed =
-                        begun.changeAt(others)
-                                .thenCompose(isServed ->
-                                        runChores(isServed ? others : List.of())
-                                                .thenApply(done -> isServed));
-            }
+            turn.rounds()
+                    .ifPresent(rounds -> {
+                        first = new Attempt(absence, rounds, rounds.first(), false);
+                        first.beginChanges();
+                    });
         }
 
         @Override
         public CompletableFuture<Void> runBeforeLift() {
-            return recovery.delayStrikesUntil(changed.thenAccept(isServed -> {}), load)
-                    .thenRun(() ->
-                            hasSeenSnapshot = cluster.watchLogs(planner.compileTransferPattern()));
+            return first == null
+                    ? completedFuture(null)
+                    : recovery.delayStrikesUntil(first.awaitChanges(), load);
         }
 
         @Override
         public CompletableFuture<Void> runAfterLift() {
-            CatchUpChanges made = changes;
-            if (made == null) {
+            Attempt attempt = first;
+            if (attempt == null) {
                 return turn.finish(List.of());
             }
             CompletableFuture<Void> probed =
-                    changed.thenCompose(
-                            isServed -> isServed ? promoteAndRead(made) : noteNoService());
+                    attempt.readAfterReturn()
+                            .thenCompose(read ->
+                                    attempt.hasLed && attempt.hadSnapshot && restart.isPresent()
+                                            ? repeatWithRestart(attempt.laggard)
+                                            : completedFuture(null));
             return recovery.delayStrikesUntil(probed, load)
-                    .thenCompose(done -> turn.finish(made.listAnswered()));
+                    .thenCompose(done -> turn.finish(attempt.changes.listAnswered()));
+        }
+
+        private CompletableFuture<Void> repeatWithRestart(NodeId formerLaggard) {
+            // The faults of a takeover have just been lifted, and their nodes must rejoin first.
+            return load.waitFor(2 * SETTLE_NANOS)
+                    .thenCompose(rested -> cluster.leaders())
+                    .thenCompose(leaders -> {
+                        NodeId leader =
+                                NodeStatus.newestLeader(leaders)
+                                        .map(NodeStatus::node)
+                                        .orElse(formerLaggard);
+                        return aimAtFollower(absence.fault(), Optional.of(leader))
+                                .filter(again -> !load.isOver())
+                                .map(this::runWithRestart)
+                                .orElseGet(() -> completedFuture(null));
+                    });
+        }
+
+        private CompletableFuture<Void> runWithRestart(Absence again) {
+            PreparedRounds rounds = turn.rounds().orElseThrow();
+            Attempt attempt = new Attempt(again, rounds, rounds.late(), true);
+            Running strike = strikes.begin(again.fault(), again.course());
+            return strike.inForce()
+                    .thenRun(attempt::beginChanges)
+                    .thenCompose(begun -> attempt.awaitChanges())
+                    .thenCompose(changed -> strike.lift())
+                    .thenCompose(lifted -> attempt.readAfterReturn());
+        }
+    }
+
+    /// One absence of a node, and the reads after it.
+    private final class Attempt {
+        private final Absence absence;
+        private final NodeId laggard;
+        private final CatchUpChanges changes;
+
+        /// Whether the laggard is restarted between catching up and leading.
+        private final boolean restarts;
+
+        /// Completes with whether the other nodes served while the laggard was away.
+        private CompletableFuture<Boolean> changed = completedFuture(false);
+
+        private BooleanSupplier hasSeenSnapshot = () -> false;
+        private boolean hadSnapshot;
+        private boolean hasLed;
+
+        Attempt(Absence absence, PreparedRounds rounds, ProbeRound round, boolean restarts) {
+            this.absence = absence;
+            this.laggard = absence.away().getFirst();
+            this.restarts = restarts;
+            this.changes =
+                    new CatchUpChanges(
+                            calls, rounds, round, load, isolations::computePatienceNanos);
+        }
+
+        void beginChanges() {
+            if (isolations.needsEveryNode()) {
+                return;
+            }
+            List<NodeId> others = new ArrayList<>(calls.nodes());
+            others.removeAll(absence.away());
+            changed =
+                    changes.changeAt(others)
+                            .thenCompose(isServed ->
+                                    runChores(isServed ? others : List.of())
+                                            .thenApply(done -> isServed));
+        }
+
+        CompletableFuture<Void> awaitChanges() {
+            return changed.thenRun(
+                    () -> hasSeenSnapshot = cluster.watchLogs(planner.compileTransferPattern()));
+        }
+
+        CompletableFuture<Void> readAfterReturn() {
+            return changed.thenCompose(isServed -> isServed ? catchUpAndRead() : noteNoService());
+        }
+
+        private CompletableFuture<Void> catchUpAndRead() {
+            return restarts
+                    ? restartAfterSnapshot(calls.polling.patience(SNAPSHOT_NANOS))
+                    : load.waitFor(SETTLE_NANOS)
+                            .thenCompose(returned -> changes.addEntry())
+                            .thenCompose(added -> promoteAndRead());
         }
 
         /// A system that elects must serve without the laggard, so there the mistake goes on lacking its opportunity.
         private CompletableFuture<Void> noteNoService() {
             return planner.failover() == Failover.AUTOMATIC
                     ? completedFuture(null)
-                    : recordResult(recorder.now(), false);
+                    : recordResult(recorder.now(), newReads());
         }
 
-        private CompletableFuture<Void> promoteAndRead(CatchUpChanges made) {
+        /// Nothing is written before the restart, because each entry brings the node closer to a snapshot of its own.
+        private CompletableFuture<Void> restartAfterSnapshot(LongPredicate isOver) {
+            return load.waitFor(SETTLE_NANOS)
+                    .thenCompose(later -> cluster.lookAtNodes())
+                    .thenCompose(looked -> {
+                        if (hasSeenSnapshot.getAsBoolean()) {
+                            return load.waitFor(INSTALL_NANOS)
+                                    .thenCompose(installed -> restartLaggard())
+                                    .thenCompose(restarted -> promoteAndRead());
+                        }
+                        return load.isOver() || isOver.test(load.nanos())
+                                ? completedFuture(null)
+                                : restartAfterSnapshot(isOver);
+                    });
+        }
+
+        private CompletableFuture<Void> restartLaggard() {
+            Running strike = strikes.beginCrash(restart.orElseThrow(), List.of(laggard));
+            return strike.inForce().thenCompose(struck -> strike.lift());
+        }
+
+        private CompletableFuture<Void> promoteAndRead() {
             Promotion.Means means =
                     new Promotion.Means(
                             planner.allowsTransfer(),
@@ -229,61 +324,64 @@ final class CatchUpProbe {
                             countTakeovers(),
                             planner.killsAllNodes());
             Promotion promotion =
-                    new Promotion(cluster, calls, strikes, load, means, made::changeSpareKeyAt);
+                    new Promotion(cluster, calls, strikes, load, means, changes::changeSpareKeyAt);
             return promotion
-                    .runAsLeader(laggard, () -> readAsLeader(made, promotion))
-                    .thenCompose(hasRun -> hasRun ? completedFuture(null) : readAsFollower(made));
+                    .runAsLeader(laggard, () -> readAsLeader(promotion))
+                    .thenCompose(hasRun -> hasRun ? completedFuture(null) : readAsFollower());
+        }
+
+        private KeyReads newReads() {
+            return new KeyReads(calls, load, changes::planReads, spec.seed());
         }
 
         /// Records no result if the laggard does not answer, or loses its role meanwhile. The run then tries again.
-        private CompletableFuture<Void> readAsLeader(CatchUpChanges made, Promotion promotion) {
-            calls.keys.borrowed.pauseLoad(true);
+        private CompletableFuture<Void> readAsLeader(Promotion promotion) {
             long fromNanos = recorder.now();
-            return readUntilAnswered(made, calls.polling.patience(READ_NANOS))
+            KeyReads reads = newReads();
+            return reads.readUntilAnswered(laggard)
                     .thenCompose(isAnswered -> {
                         if (!cluster.tellsLeaders()) {
-                            return recordResult(fromNanos, false);
+                            return recordResult(fromNanos, reads);
                         }
                         return promotion
                                 .isLeader(laggard)
-                                .thenCompose(leads ->
-                                        isAnswered && leads
-                                                ? recordResult(fromNanos, true)
-                                                : completedFuture(null));
-                    })
-                    .thenRun(() -> calls.keys.borrowed.pauseLoad(false));
-        }
-
-        private CompletableFuture<Boolean> readUntilAnswered(
-                CatchUpChanges made, LongPredicate isOver) {
-            return made.readAt(laggard)
-                    .thenCompose(isAnswered ->
-                            isAnswered || load.isOver() || isOver.test(load.nanos())
-                                    ? completedFuture(isAnswered)
-                                    : load.waitFor(SETTLE_NANOS)
-                                            .thenCompose(later -> readUntilAnswered(made, isOver)));
+                                .thenCompose(leads -> {
+                                    hasLed = isAnswered && leads;
+                                    return hasLed
+                                            ? recordResult(fromNanos, reads)
+                                            : completedFuture(null);
+                                });
+                    });
         }
 
         /// A follower may answer from its own state, too. Nothing shows that it does, so these reads are no opportunity.
-        private CompletableFuture<Void> readAsFollower(CatchUpChanges made) {
+        private CompletableFuture<Void> readAsFollower() {
+            KeyReads reads = newReads();
             return load.waitFor(2 * SETTLE_NANOS)
-                    .thenCompose(rejoined -> made.readAt(laggard))
-                    .thenCompose(isAnswered -> recordResult(recorder.now(), false));
+                    .thenCompose(rejoined -> reads.readOnce(laggard))
+                    .thenCompose(isAnswered -> recordResult(recorder.now(), reads));
         }
 
-        private CompletableFuture<Void> recordResult(long readsFromNanos, boolean hasLed) {
+        private CompletableFuture<Void> recordResult(long readsFromNanos, KeyReads reads) {
+            CatchUpResult.Extent extent =
+                    new CatchUpResult.Extent(
+                            reads.selectedKeys,
+                            reads.allKeys,
+                            absence.way() != Absences.Way.CRASH,
+                            restarts);
             return cluster.lookAtNodes()
                     .thenRun(() -> {
                         if (hasLed || !load.isOver()) {
                             hasResult = true;
-                            boolean hadSnapshot = hasSeenSnapshot.getAsBoolean();
+                            hadSnapshot = hasSeenSnapshot.getAsBoolean();
                             recorder.annotate(now ->
                                     new CatchUpResult(
                                                     now,
                                                     laggard.name(),
                                                     readsFromNanos,
                                                     hasLed,
-                                                    hadSnapshot)
+                                                    hadSnapshot,
+                                                    extent)
                                             .toEvent());
                         }
                     });

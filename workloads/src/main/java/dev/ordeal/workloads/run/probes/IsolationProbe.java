@@ -9,6 +9,7 @@ import dev.ordeal.workloads.run.probes.MajorityChanges.Change;
 import dev.ordeal.workloads.workload.ProbeRound;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
@@ -22,7 +23,10 @@ import java.util.stream.Stream;
 ///
 /// The requests are about keys that the other nodes have changed, and show whether the node answers from its own state. The reads
 /// show a change that it has acknowledged and that was then lost. The first round meets a node that has not noticed its isolation
-/// yet, and the late round one that has. A paused node gets only the requests, right before it resumes.
+/// yet, and the late round one that has. A [long isolation][LongIsolations] has further rounds like the late one. Followers that are
+/// cut off together with the node get its reads too, because they may pass them on in a way of their own.
+///
+/// A paused node gets only the requests, right before it resumes.
 final class IsolationProbe {
     /// The time in which a request reaches the socket of a paused node.
     private static final long DELIVERY_NANOS = 100_000_000L;
@@ -32,15 +36,19 @@ final class IsolationProbe {
     private static final long SPACING_NANOS = 25_000_000L;
 
     private final ProbeCalls calls;
-    private final PreparedRounds rounds;
     private final NodeId isolated;
+    private final List<NodeId> companions;
+    private final Runnable onRound;
 
     /// Ends with the strike.
     private final LoadTime time;
 
     private final MajorityChanges majority;
-    private final List<Change> ofFirstRound;
-    private final List<Change> ofLateRound;
+    private final List<Round> rounds = new ArrayList<>();
+    private int sentRounds = 1;
+
+    /// @param changes those that the other nodes make for its stale cases
+    private record Round(ProbeRound cases, List<Change> changes) {}
 
     /// Completes when the other nodes have answered all their changes.
     final CompletableFuture<Void> othersWrote;
@@ -52,23 +60,31 @@ final class IsolationProbe {
     private final List<Operation> isolatedChanges = new ArrayList<>();
 
     /// Begins the first round. Call it when the fault is in force.
+    ///
+    /// @param prepared the rounds in their order; at least the first and the late one
+    /// @param side the isolated node, and then those that are cut off together with it
+    /// @param onRound is called when a later round begins
     IsolationProbe(
             ProbeCalls calls,
-            PreparedRounds rounds,
-            NodeId isolated,
-            List<NodeId> others,
+            List<PreparedRounds> prepared,
+            List<NodeId> side,
             boolean isPaused,
-            LoadTime time) {
+            LoadTime time,
+            Runnable onRound) {
         this.calls = calls;
-        this.rounds = rounds;
-        this.isolated = isolated;
+        this.isolated = side.getFirst();
+        this.companions = side.subList(1, side.size());
         this.time = time;
-        majority = new MajorityChanges(calls, others, rounds.reads().stream().findFirst(), time);
-        ofFirstRound = majority.add(rounds.first().staleCases());
-        ofLateRound = majority.add(rounds.late().staleCases());
+        this.onRound = onRound;
+        List<NodeId> others = calls.nodes().stream().filter(node -> !side.contains(node)).toList();
+        Optional<Operation> trialRead = prepared.getFirst().reads().stream().findFirst();
+        majority = new MajorityChanges(calls, others, trialRead, time);
+        prepared.stream()
+                .flatMap(pair -> Stream.of(pair.first(), pair.late()))
+                .forEach(cases -> rounds.add(new Round(cases, majority.add(cases.staleCases()))));
         if (!isPaused) {
-            sendChanges(rounds.first());
-            for (Change change : ofFirstRound) {
+            sendChanges(rounds.getFirst().cases);
+            for (Change change : rounds.getFirst().changes) {
                 var _ = change.answered.thenRun(() -> sendRequests(change));
             }
         }
@@ -80,29 +96,38 @@ final class IsolationProbe {
         return majority.mayHaveRejectedRest();
     }
 
-    /// Sends the late round to a node that is cut off. Completes when each request of both rounds has ended, with whether all were sent.
-    CompletableFuture<Boolean> runLateRound() {
-        sendChanges(rounds.late());
-        ofLateRound.forEach(this::sendRequests);
+    /// Sends the next round to a node that is cut off, or the last one again if no other is prepared. Completes when each request so far
+    /// has ended, with whether all were sent.
+    CompletableFuture<Boolean> runNextRound() {
+        Round round = rounds.get(Math.min(sentRounds++, rounds.size() - 1));
+        onRound.run();
+        sendChanges(round.cases);
+        round.changes.forEach(this::sendRequests);
+        return awaitRequests();
+    }
+
+    /// Completes when each request to the isolated node has ended, with whether all were sent.
+    CompletableFuture<Boolean> awaitRequests() {
         return ProbeCalls.allInTurn(List.copyOf(requests), sent -> sent);
     }
 
-    /// Sends the requests that wait at a paused node until it resumes, and completes with whether all were sent. It sends those of both
-    /// rounds, because they race with the messages of the other nodes. Call it right before the fault is lifted.
-    CompletableFuture<Boolean> queueRequests() {
+    /// Sends the requests that wait at a paused node until it resumes. It sends those of both rounds, because they may race with
+    /// the messages of the other nodes. Call it right before the fault is lifted.
+    CompletableFuture<Void> queueRequests() {
         List<Operation> queued =
-                Stream.concat(ofFirstRound.stream(), ofLateRound.stream())
+                rounds.stream()
+                        .flatMap(round -> round.changes.stream())
                         .flatMap(change -> planRequests(change).stream())
                         .toList();
         if (queued.isEmpty()) {
-            return completedFuture(false);
+            return completedFuture(null);
         }
-        long sent =
-                queued.stream()
-                        .filter(request -> calls.sendNow(isolated, request).isPresent())
-                        .count();
-        queued.forEach(this::noteSent);
-        return time.waitFor(DELIVERY_NANOS).thenApply(delivered -> 2 * sent >= queued.size());
+        for (Operation request : queued) {
+            noteSent(request);
+            calls.sendNow(isolated, request)
+                    .ifPresent(ended -> requests.add(ended.thenApply(completion -> true)));
+        }
+        return time.waitFor(DELIVERY_NANOS);
     }
 
     private List<Operation> planRequests(Change change) {
@@ -115,6 +140,10 @@ final class IsolationProbe {
         long delayNanos = 0;
         for (Operation request : planRequests(change)) {
             send(request, delayNanos);
+            if (request.reads()) {
+                companions.forEach(
+                        follower -> requests.add(calls.sendWhenFree(follower, request, time)));
+            }
             delayNanos += SPACING_NANOS;
         }
     }

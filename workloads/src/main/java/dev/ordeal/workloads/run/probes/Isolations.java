@@ -5,15 +5,22 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.ordeal.checker.reach.Disruption;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.system.Failover;
+import dev.ordeal.workloads.plan.Absences;
 import dev.ordeal.workloads.plan.Disruptions;
+import dev.ordeal.workloads.plan.HardestCasePlan;
 import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.clients.RecoveryWait;
 import dev.ordeal.workloads.run.control.LoadTime;
+import dev.ordeal.workloads.run.probes.ProbeStrikes.Running;
 import dev.ordeal.workloads.run.recording.Recorder;
 import dev.ordeal.workloads.run.strikes.StrikeProbe;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +41,15 @@ final class Isolations {
     /// How long a deposed leader may need to hear from the others after healing.
     private static final long STEP_DOWN_NANOS = 5_000_000_000L;
 
+    /// The other nodes are asked a little longer than they may be silent, so that the record shows a stall.
+    private static final long STALL_MARGIN_NANOS = 1_000_000_000L;
+
+    /// The time in which each node applies the preparation of further rounds.
+    private static final long SETTLE_NANOS = 500_000_000L;
+
+    /// The shortest wait for nodes that are no quorum, and so should not serve.
+    private static final long MIN_STANDOFF_NANOS = 2_000_000_000L;
+
     private final Cluster cluster;
     private final Recorder recorder;
     private final ProbeCalls calls;
@@ -42,6 +58,10 @@ final class Isolations {
     private final Disruptions disruptions;
     private final Failover failover;
     private final boolean knowsLeader;
+    private final HardestCasePlan plan;
+    private final Absences absences;
+    private final ProbeStrikes strikes;
+    private final LongIsolations longIsolations;
     final VictimChoice choice;
 
     /// How long the other nodes must stay without service for a violation of `progress`.
@@ -57,13 +77,24 @@ final class Isolations {
     private boolean needsEveryNode;
 
     Isolations(
-            RunSpec spec,
+            Scenario scenario,
             ProbePlanner planner,
             Cluster cluster,
             Recorder recorder,
             ProbeCalls calls,
             RecoveryWait recovery,
-            LoadTime load) {
+            LoadTime load,
+            ProbeStrikes strikes) {
+        RunSpec spec = scenario.spec();
+        this.strikes = strikes;
+        this.plan = new HardestCasePlan(scenario, planner);
+        this.absences = new Absences(spec.services().nodes(), spec.faults());
+        // The keys of a store that needs --fixed-keys may expire if they are left alone.
+        boolean hasFixedKeys =
+                calls.knowsOperations() && !scenario.rules().probes().probesFreshKeys();
+        this.longIsolations =
+                new LongIsolations(
+                        cluster, recovery, !spec.cluster().isRealTime() && !hasFixedKeys);
         this.cluster = cluster;
         this.recorder = recorder;
         this.calls = calls;
@@ -74,7 +105,13 @@ final class Isolations {
         this.knowsLeader = planner.knowsLeader();
         this.stallNanos = spec.cluster().computeStallNanos();
         this.choice =
-                new VictimChoice(spec, disruptions, calls, knowsLeader, failover == Failover.NONE);
+                new VictimChoice(
+                        spec,
+                        disruptions,
+                        calls,
+                        knowsLeader,
+                        failover == Failover.NONE,
+                        plan.listLeaderSides());
     }
 
     /// Waits until a deposed leader has stepped down, so that it is not isolated as a follower while it still takes itself for the leader.
@@ -102,8 +139,19 @@ final class Isolations {
         return needsEveryNode;
     }
 
-    StrikeProbe newProbe(ProbeTurns.Turn turn, Disruption disruption) {
-        return new Isolation(turn, disruption);
+    /// Returns how long a probe waits for the other nodes to serve while one is away.
+    long computePatienceNanos() {
+        if (recorder.isServicePromised()) {
+            return stallNanos + STALL_MARGIN_NANOS;
+        }
+        return failover == Failover.AUTOMATIC
+                ? Reach.FAILOVER_NANOS
+                : Reach.UNDECLARED_FAILOVER_NANOS;
+    }
+
+    /// @param leader the node that the system has just named as its leader
+    StrikeProbe newProbe(ProbeTurns.Turn turn, Disruption disruption, Optional<NodeId> leader) {
+        return new Isolation(turn, disruption, leader);
     }
 
     /// Runs an [IsolationProbe], and keeps a held strike in force until that is done.
@@ -123,11 +171,26 @@ final class Isolations {
         /// Completes when a node that is cut off has answered both rounds, or its clients have given up.
         private CompletableFuture<Void> answered = completedFuture(null);
 
+        /// The leader before the strike has waited for its probe.
+        private final NodeId presumedLeader;
+
+        /// Whether the other nodes are no quorum, so that a correct system does not serve there.
+        private final boolean isStandoff;
+
+        private final List<PreparedRounds> prepared = new ArrayList<>();
+
+        /// Keeps a paused node from hearing of a new leader before it has answered; null if no requested fault can do that.
+        private @Nullable Running cutOfPause;
+
         private @Nullable IsolationProbe probe;
         private boolean hitsLeader;
         private long inForceNanos;
 
-        Isolation(ProbeTurns.Turn turn, Disruption disruption) {
+        Isolation(ProbeTurns.Turn turn, Disruption disruption, Optional<NodeId> leader) {
+            this.presumedLeader = choice.guessLeaders(leader).getFirst();
+            int size = disruption.victims().size();
+            this.isStandoff =
+                    size > 1 && !plan.findQuorum(cluster.lost().size()).remainsWithout(size);
             this.turn = turn;
             this.disruption = disruption;
             isPause = disruption.kind() == Disruption.Kind.PAUSE;
@@ -147,13 +210,67 @@ final class Isolations {
             if (rounds == null || victims.isEmpty() || !turn.isHeld) {
                 return completedFuture(null);
             }
+            prepared.add(rounds);
             // Without clients of its own, the probe would wait behind the load.
             calls.keys.borrowed.pauseLoad(calls.clientsPerNode() == 0);
-            CompletableFuture<?>[] reads =
-                    victims.stream()
-                            .map(node -> rounds.warmUp(node, calls))
-                            .toArray(CompletableFuture[]::new);
-            return recovery.delayStrikesUntil(CompletableFuture.allOf(reads), load);
+            CompletableFuture<Void> ready =
+                    prepareFurtherRounds()
+                            .thenCompose(done -> readAtVictims())
+                            .thenRun(this::beginCutOfPause)
+                            .thenCompose(begun ->
+                                    cutOfPause == null
+                                            ? completedFuture(null)
+                                            : cutOfPause.inForce());
+            return recovery.delayStrikesUntil(ready, load);
+        }
+
+        private boolean isLong(boolean isLeaderHit) {
+            return turn.awaitsFailover
+                    && !isPause
+                    && !isStandoff
+                    && longIsolations.isDue(describeRole(isLeaderHit));
+        }
+
+        private String describeRole(boolean isLeaderHit) {
+            if (!knowsLeader) {
+                return victims.toString();
+            }
+            return isLeaderHit ? "leader in a group of " + victims.size() : "follower";
+        }
+
+        /// Without fresh keys, a long isolation repeats its late round instead.
+        private CompletableFuture<Void> prepareFurtherRounds() {
+            if (!isLong(victims.contains(presumedLeader)) || !calls.keys.hasFreshProbeKeys()) {
+                return completedFuture(null);
+            }
+            LongPredicate isOver = calls.polling.patience(Reach.FAILOVER_NANOS);
+            return PreparedRounds.prepare(calls, isOver.or(now -> load.isOver()))
+                    .thenAccept(further -> further.ifPresent(prepared::add))
+                    .thenCompose(added -> load.waitFor(SETTLE_NANOS));
+        }
+
+        private CompletableFuture<Void> readAtVictims() {
+            CompletableFuture<Void> read = completedFuture(null);
+            for (PreparedRounds rounds : prepared) {
+                read =
+                        read.thenCompose(earlier ->
+                                CompletableFuture.allOf(
+                                        victims.stream()
+                                                .map(node -> rounds.warmUp(node, calls))
+                                                .toArray(CompletableFuture[]::new)));
+            }
+            return read;
+        }
+
+        /// The cut comes before the pause, because a paused node still receives messages in its sockets.
+        private void beginCutOfPause() {
+            if (isPause && turn.awaitsFailover && victims.size() == 1) {
+                cutOfPause =
+                        absences.aimAtOnly(victims.getFirst(), presumedLeader)
+                                .filter(absence -> absence.way() == Absences.Way.CUT)
+                                .map(cut -> strikes.begin(cut.fault(), cut.course()))
+                                .orElse(null);
+            }
         }
 
         private Optional<NodeId> findIsolatedLeader() {
@@ -173,28 +290,52 @@ final class Isolations {
             hitsLeader = isolatedLeader.isPresent();
             calls.keys.borrowed.useUnchanged();
             var unused = load.over().runAfterEither(lifted, () -> lifted.complete(null));
+            List<NodeId> side = new ArrayList<>(victims);
+            isolatedLeader.ifPresent(leader -> Collections.rotate(side, -side.indexOf(leader)));
             IsolationProbe running =
                     new IsolationProbe(
                             calls,
-                            rounds,
-                            isolatedLeader.orElse(victims.getFirst()),
-                            calls.nodes().stream().filter(node -> !victims.contains(node)).toList(),
+                            prepared.isEmpty() ? List.of(rounds) : prepared,
+                            side,
                             isPause,
-                            time);
+                            time,
+                            turn::recordRound);
             probe = running;
             unused =
                     running.othersWrote
                             .thenRun(this::noteFailover)
                             .thenAccept(othersServed::complete);
+            if (isStandoff) {
+                unused = time.waitFor(computeStandoffNanos()).thenAccept(othersServed::complete);
+            }
             answered =
-                    isPause
-                            ? othersServed
-                            : othersServed
-                                    .thenCompose(served ->
-                                            time.waitUntil(inForceNanos + computeLateNanos()))
-                                    .thenCompose(due -> running.runLateRound())
-                                    .thenAccept(isSent ->
-                                            turn.recordIfFinished(isSent && !time.isOver()));
+                    isPause ? othersServed : othersServed.thenCompose(served -> runRounds(running));
+        }
+
+        /// Sends the late round to a node that is cut off, and the further ones if this isolation is a long one.
+        private CompletableFuture<Void> runRounds(IsolationProbe running) {
+            return time.waitUntil(inForceNanos + computeLateNanos())
+                    .thenCompose(due -> running.runNextRound())
+                    .thenCompose(isSent ->
+                            isSent && !time.isOver() && isLong(hitsLeader)
+                                    ? longIsolations.run(
+                                            describeRole(hitsLeader), running, inForceNanos, time)
+                                    : completedFuture(isSent))
+                    .thenAccept(isSent -> {
+                        boolean isFinished =
+                                isSent && !time.isOver() && (hitsLeader || !isStandoff);
+                        turn.recordIfFinished(isFinished);
+                        if (isFinished && hitsLeader && turn.counts) {
+                            choice.noteLeaderProbed(victims.size());
+                        }
+                    });
+        }
+
+        /// Returns how long the probe waits for nodes that are no quorum: long enough for several elections among them.
+        private long computeStandoffNanos() {
+            return Math.max(
+                    MIN_STANDOFF_NANOS,
+                    failoverNanos + Math.min(3 * failoverNanos, MAX_EXTRA_NANOS));
         }
 
         /// Returns how long after the beginning of the isolation the late round is sent: so late that its clients give up just before
@@ -228,15 +369,15 @@ final class Isolations {
             if (running == null) {
                 return completedFuture(null);
             }
-            CompletableFuture<Void> done =
-                    turn.awaitsFailover && mayOthersServe()
-                            ? awaitAnswers(running)
-                            : completedFuture(null);
+            CompletableFuture<Void> done = completedFuture(null);
+            if (turn.awaitsFailover && isStandoff) {
+                done = answered.runAfterEither(load.over(), () -> {});
+            } else if (turn.awaitsFailover && mayOthersServe()) {
+                done = awaitAnswers(running);
+            }
             if (isPause) {
-                done =
-                        done.thenCompose(over -> running.queueRequests())
-                                .thenAccept(isSent ->
-                                        turn.recordIfFinished(isSent && othersServed.isDone()));
+                cluster.serveClientsFirstOnResume(turn.isHeld);
+                done = done.thenCompose(over -> running.queueRequests());
             }
             return recovery.delayStrikesUntil(done, load).thenRun(() -> lifted.complete(null));
         }
@@ -275,7 +416,8 @@ final class Isolations {
                         if (othersServed.isDone()) {
                             return answered.runAfterEither(load.over(), () -> {});
                         }
-                        if (!elects) {
+                        // A system may need more than a majority, and still have a failover.
+                        if (!elects && !(hitsLeader && choice.hasProbedLeaderAlone())) {
                             needsEveryNode = knowsLeader ? !hitsLeader : choice.hasSeenNoFailover();
                             choice.noteNoFailover(victims);
                         }
@@ -286,7 +428,24 @@ final class Isolations {
         @Override
         public CompletableFuture<Void> runAfterLift() {
             lifted.complete(null);
-            return turn.finish(probe == null ? List.of() : probe.changesToReadBack());
+            if (isPause) {
+                cluster.serveClientsFirstOnResume(false);
+            }
+            List<Operation> changes = probe == null ? List.of() : probe.changesToReadBack();
+            return liftCutOfPause().thenCompose(healed -> turn.finish(changes));
+        }
+
+        /// Lifts the cut when the node that has resumed has answered its requests, or their clients have given up.
+        private CompletableFuture<Void> liftCutOfPause() {
+            Running cut = cutOfPause;
+            if (cut == null) {
+                return completedFuture(null);
+            }
+            CompletableFuture<?> ended =
+                    probe == null ? completedFuture(null) : probe.awaitRequests();
+            return recovery.delayStrikesUntil(
+                    ended.runAfterEither(load.over(), () -> {}).thenCompose(over -> cut.lift()),
+                    load);
         }
     }
 }

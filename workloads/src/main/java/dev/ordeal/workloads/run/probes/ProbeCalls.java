@@ -73,6 +73,11 @@ final class ProbeCalls {
         return clients.pool.probeClientsPerNode();
     }
 
+    /// Lists the keys whose changes the history has, the most recently changed last.
+    List<String> listChangedKeys() {
+        return clients.listChangedKeys();
+    }
+
     /// Whether a node has decided on an operation, even if its condition did not hold.
     static boolean isServed(Completion completion) {
         return completion instanceof Completion.Ok || completion instanceof Completion.Refused;

@@ -1,8 +1,11 @@
 package dev.ordeal.workloads.run.probes;
 
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.fault.Power;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
@@ -11,6 +14,8 @@ import dev.ordeal.workloads.run.recording.Recorder;
 import dev.ordeal.workloads.run.strikes.StrikeProber;
 import dev.ordeal.workloads.run.strikes.Strikes;
 import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 
 /// Injects the strikes that a probe needs beyond those of the plan. They are recorded like all others, with a mark that says so.
@@ -48,6 +53,17 @@ final class ProbeStrikes {
             liftRequested.complete(null);
             return lifted;
         }
+    }
+
+    /// Kills these nodes or, if the fault is a power failure, cuts their power.
+    Running beginCrash(Fault fault, List<NodeId> nodes) {
+        SortedSet<NodeId> victims = new TreeSet<>(nodes);
+        return begin(
+                fault,
+                Course.of(
+                        fault instanceof Power
+                                ? new Injection.PowerLoss(victims)
+                                : new Injection.Killed(victims)));
     }
 
     Running begin(Fault fault, Course course) {

@@ -14,7 +14,6 @@ import dev.ordeal.workloads.workload.Mistakes;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
@@ -130,6 +129,13 @@ final class ProbeTurns {
             return recovery.delayStrikesUntil(taken, load);
         }
 
+        /// Records that the probe begins to send each kind of operation to a node that is cut off.
+        void recordRound() {
+            if (counts) {
+                recorder.annotate(now -> ProbeEvents.beginsRound(now, strike.id()));
+            }
+        }
+
         /// Records that the probe has sent all its requests, and that none is open.
         void recordIfFinished(boolean isFinished) {
             if (isFinished && counts) {
@@ -140,20 +146,9 @@ final class ProbeTurns {
         /// Reads the keys of these changes, which also waits for the cluster to recover. In real time the strikes do that by themselves.
         CompletableFuture<Void> finish(List<Operation> changes) {
             calls.keys.borrowed.pauseLoad(false);
-            changes.forEach(calls.keys::requireFinalRead);
             LongPredicate isOver = newRecoveryLimit();
-            Map<String, Operation> lastByKey = new LinkedHashMap<>();
-            for (Operation change : changes) {
-                calls.workload.keys(change).forEach(key -> lastByKey.put(key, change));
-            }
             CompletableFuture<Void> recovered =
-                    ProbeCalls.allInTurn(
-                                    List.copyOf(lastByKey.keySet()),
-                                    key ->
-                                            readBack(
-                                                    key,
-                                                    Objects.requireNonNull(lastByKey.get(key)),
-                                                    isOver))
+                    readBack(changes, isOver)
                             .thenCompose(read -> {
                                 calls.keys.borrowed.release();
                                 prepareFreshKeys(isOver);
@@ -164,6 +159,18 @@ final class ProbeTurns {
             return awaitsFailover && !isRealTime
                     ? recovery.delayStrikesUntil(recovered, load)
                     : completedFuture(null);
+        }
+
+        /// Reads the keys of these changes, and completes with whether all were answered in time.
+        CompletableFuture<Boolean> readBack(List<Operation> changes, LongPredicate isOver) {
+            changes.forEach(calls.keys::requireFinalRead);
+            Map<String, Operation> lastByKey = new LinkedHashMap<>();
+            for (Operation change : changes) {
+                calls.workload.keys(change).forEach(key -> lastByKey.put(key, change));
+            }
+            return ProbeCalls.allInTurn(
+                    List.copyOf(lastByKey.entrySet()),
+                    last -> readBack(last.getKey(), last.getValue(), isOver));
         }
 
         /// Reads a key at one node after the other, and completes with whether one answered in time.

@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.fault.DefinedFault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Disruptions;
 import dev.ordeal.workloads.plan.Extension;
+import dev.ordeal.workloads.plan.HardestCasePlan;
 import dev.ordeal.workloads.plan.ProbePlan;
 import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -32,7 +33,6 @@ import java.util.concurrent.CompletableFuture;
 final class StrikeProbes implements StrikeProber {
     private final RunSpec spec;
     private final List<Strike> planned;
-    private final Cluster cluster;
     private final ProbeCalls calls;
     private final RecoveryWait recovery;
     private final LoadTime load;
@@ -40,11 +40,11 @@ final class StrikeProbes implements StrikeProber {
     private final boolean hasReplicas;
     private final ProbeTurns turns;
     private final Isolations isolations;
+    private final Crashes crashes;
     private final CatchUpProbe catchUp;
     private final StrikeQueue queue = new StrikeQueue();
     private final Recorder recorder;
     private ProbePlan plan;
-    private int heldCrashes;
 
     /// The ids of the held strikes that are in the plan and not over.
     private final Set<Integer> pending = new HashSet<>();
@@ -60,7 +60,6 @@ final class StrikeProbes implements StrikeProber {
         this.spec = scenario.spec();
         this.planned = scenario.strikes();
         this.plan = scenario.rules().probes();
-        this.cluster = cluster;
         this.recorder = recorder;
         this.calls = calls;
         this.recovery = recovery;
@@ -68,10 +67,32 @@ final class StrikeProbes implements StrikeProber {
         this.disruptions = new Disruptions(spec.services().nodes());
         this.hasReplicas = planner.hasReplicas();
         this.turns = new ProbeTurns(calls, recorder, recovery, load, spec.cluster().isRealTime());
-        this.isolations = new Isolations(spec, planner, cluster, recorder, calls, recovery, load);
+        ProbeStrikes strikes = new ProbeStrikes(scenario, cluster, recorder, load);
+        this.isolations =
+                new Isolations(
+                        scenario, planner, cluster, recorder, calls, recovery, load, strikes);
+        this.crashes =
+                new Crashes(
+                        new HardestCasePlan(scenario, planner),
+                        cluster,
+                        recorder,
+                        calls,
+                        recovery,
+                        load,
+                        strikes,
+                        isolations,
+                        spec.seed());
         this.catchUp =
                 new CatchUpProbe(
-                        scenario, planner, cluster, recorder, calls, recovery, load, isolations);
+                        scenario,
+                        planner,
+                        cluster,
+                        recorder,
+                        calls,
+                        recovery,
+                        load,
+                        isolations,
+                        strikes);
         planned.stream().filter(this::isHeld).forEach(strike -> pending.add(strike.id()));
     }
 
@@ -149,6 +170,8 @@ final class StrikeProbes implements StrikeProber {
                         .filter(other ->
                                 isHeld(other)
                                         && !plan.catchesUpAfter(other)
+                                        && disruptions.cutsGroups(other.fault())
+                                                == disruptions.cutsGroups(strike.fault())
                                         && other.fault().kind().equals(strike.fault().kind()))
                         .anyMatch(other -> other.atNanos() > strike.atNanos());
         return isolations.choice.aim(strike, drawn, leader, hasLaterStrike);
@@ -161,8 +184,12 @@ final class StrikeProbes implements StrikeProber {
                     .map(absence -> catchUp.newProbe(turns.begin(strike, plan), absence))
                     .orElse(StrikeProbe.NONE);
         }
-        Disruption disruption = disruptions.classify(strike.fault(), course, leader).orElse(null);
         boolean isHeld = isHeld(strike);
+        Disruption disruption =
+                disruptions
+                        .classify(strike.fault(), course, leader)
+                        .or(() -> isHeld ? findLeadersHalf(course, leader) : Optional.empty())
+                        .orElse(null);
         boolean isReady = turns.isFree() && strike.moment() == null && strike.trigger() == null;
         if (disruption == null
                 || (disruption.kind().isolates() && !hasReplicas)
@@ -173,10 +200,13 @@ final class StrikeProbes implements StrikeProber {
             recorder.annotate(now -> ProbeEvents.disrupts(now, strike.id(), disruption));
         }
         ProbeTurns.Turn turn = turns.begin(strike, plan);
-        if (disruption.kind().isolates()) {
-            return isolations.newProbe(turn, disruption);
-        }
-        heldCrashes += isHeld ? 1 : 0;
-        return new CrashProbe(turn, cluster, calls, recovery, load, spec.seed() + heldCrashes);
+        return disruption.kind().isolates()
+                ? isolations.newProbe(turn, disruption, leader)
+                : crashes.newProbe(turn, disruption.kind());
+    }
+
+    /// A cut into two equal halves isolates no minority. The half with the leader is probed like one.
+    private Optional<Disruption> findLeadersHalf(Course course, Optional<NodeId> leader) {
+        return disruptions.findHalfOf(isolations.choice.guessLeaders(leader).getFirst(), course);
     }
 }

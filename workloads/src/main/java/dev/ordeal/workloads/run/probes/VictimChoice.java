@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// Chooses the node that a held strike isolates.
 final class VictimChoice {
@@ -36,12 +37,19 @@ final class VictimChoice {
     /// The nodes during whose isolation nobody took over. If the system does not tell its leader, one of them is the fixed leader.
     private List<NodeId> possibleLeaders = List.of();
 
+    /// The sizes of the groups in which the leader has yet to be cut off, besides alone.
+    private final List<Integer> unprobedSides;
+
+    private boolean hasProbedLeaderAlone;
+
     VictimChoice(
             RunSpec spec,
             Disruptions disruptions,
             ProbeCalls calls,
             boolean knowsLeader,
-            boolean hasFixedLeader) {
+            boolean hasFixedLeader,
+            List<Integer> leaderSides) {
+        this.unprobedSides = new ArrayList<>(leaderSides);
         this.disruptions = disruptions;
         this.calls = calls;
         this.knowsLeader = knowsLeader;
@@ -51,10 +59,17 @@ final class VictimChoice {
     }
 
     /// Aims the first held strike of a kind at the leader, and the next two at followers. Added strikes take both in turn. If the
-    /// leader is unknown, all nodes take turns, beginning with the one that has last acknowledged a change.
+    /// leader is unknown, all nodes take turns, beginning with the one that has last acknowledged a change. A partition into halves first
+    /// cuts the leader off together with followers.
     ///
     /// @param hasLaterStrike whether another held strike of its kind follows
     Course aim(Strike strike, Course drawn, Optional<NodeId> leader, boolean hasLaterStrike) {
+        if (disruptions.cutsGroups(strike.fault())
+                && leader.isPresent()
+                && !hasFixedLeader
+                && !unprobedSides.isEmpty()) {
+            return cutOffWithFollowers(leader.get(), unprobedSides.getFirst());
+        }
         int turn = strikesByKind.merge(strike.fault().kind(), 1, Integer::sum);
         List<NodeId> leaders = guessLeaders(leader);
         // The first follower of this seed may lead. It is deposed, and the later strike gets it.
@@ -84,6 +99,21 @@ final class VictimChoice {
             hits.merge(victim, 1, Integer::sum);
         }
         return disruptions.aimAt(victim, strike.fault(), leader, strike.choice()).orElse(drawn);
+    }
+
+    private Course cutOffWithFollowers(NodeId leader, int size) {
+        Stream<NodeId> followers = followerOrder.stream().filter(node -> !node.equals(leader));
+        return disruptions.cutOff(Stream.concat(Stream.of(leader), followers).limit(size).toList());
+    }
+
+    /// Notes that a probe has finished while the leader was cut off in a group of this size.
+    void noteLeaderProbed(int size) {
+        hasProbedLeaderAlone |= size == 1;
+        unprobedSides.remove(Integer.valueOf(size));
+    }
+
+    boolean hasProbedLeaderAlone() {
+        return hasProbedLeaderAlone;
     }
 
     /// Returns the leader that the system names, else the nodes that nobody has replaced, else the one that has last acknowledged a

@@ -149,6 +149,10 @@ public final class Recorder {
         recordsOperations = true;
     }
 
+    public boolean recordsOperations() {
+        return recordsOperations;
+    }
+
     private void log(Operation operation, Consumer<HistoryLog> event) {
         if (recordsOperations) {
             boolean isOfCheck = operation.f().startsWith(DeclaredCheck.READ_PREFIX);

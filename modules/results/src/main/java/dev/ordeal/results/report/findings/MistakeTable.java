@@ -63,10 +63,12 @@ public record MistakeTable(List<Row> rows) {
         String mistake = tested.mistake().words();
         long count = tested.opportunities();
         if (count > 0) {
+            String counted =
+                    Descriptions.count(count) + (count == 1 ? " opportunity" : " opportunities");
             return new Row(
                     "✓",
                     mistake,
-                    Descriptions.count(count) + (count == 1 ? " opportunity" : " opportunities"));
+                    tested.extent().isEmpty() ? counted : counted + ", " + tested.extent());
         }
         if (tested.unmet() == null) {
             return new Row(
@@ -77,7 +79,9 @@ public record MistakeTable(List<Row> rows) {
         return new Row(
                 "–",
                 mistake,
-                "not tested: " + whyNot + (advice.isEmpty() ? "" : ": " + advice),
+                (tested.isPartlyTested() ? "only partly tested: " : "not tested: ")
+                        + whyNot
+                        + (advice.isEmpty() ? "" : ": " + advice),
                 advice.isEmpty() ? whyNot : advice,
                 tested.isLeftOut());
     }

@@ -33,7 +33,9 @@ public record StrikeReport(List<Reach.JudgedStrike> strikes) {
     public List<String> remarks() {
         Map<String, Integer> uncounted = new LinkedHashMap<>();
         for (Reach.JudgedStrike judged : strikes) {
-            if (judged.strike().effective() && judged.gap() != null) {
+            // The advice about the pace and the rate does not apply to the strikes of probes.
+            boolean isPlanned = !judged.strike().fault().isForProbe();
+            if (isPlanned && judged.strike().effective() && judged.gap() != null) {
                 uncounted.merge(judged.gap().sentence(), 1, Integer::sum);
             }
         }

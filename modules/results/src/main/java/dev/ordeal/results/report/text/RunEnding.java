@@ -98,7 +98,12 @@ public final class RunEnding {
                         count(operations.count(Outcome.FAILED)),
                         count(operations.count(Outcome.UNKNOWN)),
                         Descriptions.span(run.history().endNanos()),
-                        describeFaults(faults));
+                        describeFaults(faults) + describeLongestIsolation(run));
+    }
+
+    private static String describeLongestIsolation(ReportedRun run) {
+        long nanos = run.judgement().longestIsolationNanos();
+        return nanos == 0 ? "" : "; longest isolation " + Descriptions.span(nanos);
     }
 
     /// Lists the reasons for an undecided verdict, apart from the one in its sentence.

@@ -1,0 +1,83 @@
+package dev.ordeal.workloads.run.probes;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.workloads.run.clients.RecoveryWait;
+import dev.ordeal.workloads.run.control.LoadTime;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/// Keeps a few nodes cut off for up to a minute, because many systems fall back to answering alone only after 5 to 30 s. The first
+/// held cut for each role goes on after its late round:
+///
+/// ```
+/// 0            1 to 3 s     8 s            60 s, or when the budget is used up
+/// first round  late round   further round  last round
+/// ```
+///
+/// The round in between meets a node that answers alone for a while, and then gives up. Only simulated runs can afford all this.
+final class LongIsolations {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long FURTHER_ROUND_NANOS = 8 * SECOND;
+    private static final long LAST_ROUND_NANOS = 60 * SECOND;
+
+    /// The system calls of all programs that one long isolation may take. Unlike CPU time, their number is the same in each run.
+    private static final long MAX_SYSTEM_CALLS = 60_000;
+
+    /// The leader alone, the leader with followers, and a follower; or three nodes, if the leader is unknown.
+    private static final int MAX_ROLES = 3;
+
+    private final Cluster cluster;
+    private final RecoveryWait recovery;
+    private final boolean areAllowed;
+    private final Set<String> testedRoles = new HashSet<>();
+
+    LongIsolations(Cluster cluster, RecoveryWait recovery, boolean areAllowed) {
+        this.cluster = cluster;
+        this.recovery = recovery;
+        this.areAllowed = areAllowed;
+    }
+
+    /// Whether the next cut of nodes with this role is to be a long one.
+    boolean isDue(String role) {
+        return areAllowed && testedRoles.size() < MAX_ROLES && !testedRoles.contains(role);
+    }
+
+    /// Sends the remaining rounds of a probe, under a light load. Completes with whether all their requests were sent.
+    ///
+    /// @param time ends with the strike
+    CompletableFuture<Boolean> run(
+            String role, IsolationProbe probe, long inForceNanos, LoadTime time) {
+        long callLimit = cluster.systemCalls() + MAX_SYSTEM_CALLS;
+        long lastNanos = inForceNanos + LAST_ROUND_NANOS;
+        // After a slow failover, the late round has come later than the further one would.
+        long furtherNanos =
+                inForceNanos + Math.max(FURTHER_ROUND_NANOS, 2 * (time.nanos() - inForceNanos));
+        recovery.setLightLoad(true);
+        return waitUntil(Math.min(furtherNanos, lastNanos), callLimit, time)
+                .thenCompose(due -> probe.runNextRound())
+                .thenCompose(isSent ->
+                        isSent && time.nanos() < lastNanos && cluster.systemCalls() < callLimit
+                                ? waitUntil(lastNanos, callLimit, time)
+                                        .thenCompose(due -> probe.runNextRound())
+                                : completedFuture(isSent))
+                .thenApply(isSent -> {
+                    recovery.setLightLoad(false);
+                    if (isSent) {
+                        testedRoles.add(role);
+                    }
+                    return isSent;
+                });
+    }
+
+    /// Waits until this time, or until the programs have made so many system calls.
+    private CompletableFuture<Void> waitUntil(long nanos, long callLimit, LoadTime time) {
+        if (time.isOver() || time.nanos() >= nanos || cluster.systemCalls() >= callLimit) {
+            return completedFuture(null);
+        }
+        return time.waitUntil(Math.min(nanos, time.nanos() + SECOND))
+                .thenCompose(later -> waitUntil(nanos, callLimit, time));
+    }
+}
