@@ -161,7 +161,7 @@ record SystemRun(Path results, SessionOptions sessions) {
     }
 
     private static String describeSize(Scenario plan) {
-        return Plural.plain(plan.strikes().size(), "strike")
+        return Plural.plain(plan.strikes().size(), "fault")
                 + " and "
                 + Plural.plain(plan.plan().operationCount(), "operation");
     }

@@ -485,7 +485,7 @@ final class TypedTestsIT {
         String found = run("forgetful", Map.of());
         assertThat(found)
                 .contains("VIOLATED", "is not linearizable")
-                .containsPattern("shrunk from .* to 1 strike and \\d operations?\n");
+                .containsPattern("shrunk from .* to 1 fault and \\d operations?\n");
 
         String replayed =
                 run("forgetful", Map.of("ordeal.plan", findPlan(found), "ordeal.keep", "true"));

@@ -61,7 +61,7 @@ final class ReleasedSerialFindingIT extends StoredProjectTests {
                                 "explore operations --system ordeal.yaml --shrink 0s --results night --resume --keep-going --tries 8 --seed 2026120100000001"))
                 .contains(LOST_UPDATE)
                 .doesNotContainPattern(
-                        "found, shrinking and repeating it: (?!store wrote to its log)")
+                        "found a violation, and now shrinks and repeats it: (?!store wrote to its log)")
                 .endsWith("exit code 1");
     }
 

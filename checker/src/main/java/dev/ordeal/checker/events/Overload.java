@@ -41,7 +41,7 @@ public record Overload(long waitingPercent, long rate) {
     public String sentence() {
         return String.format(
                 Locale.ROOT,
-                "the machine was overloaded, and Ordeal spent %d %% of its working time waiting for a CPU: --rate %d needs less",
+                "the machine was overloaded, and Ordeal spent %d %% of its working time waiting for a CPU: to lighten the load, use --rate %d",
                 waitingPercent,
                 rate);
     }

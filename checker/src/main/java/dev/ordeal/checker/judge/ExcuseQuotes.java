@@ -10,9 +10,6 @@ import java.util.stream.Stream;
 
 /// Collects the notes that quote the [excuses][dev.ordeal.checker.failure.Excuse] of a run.
 public final class ExcuseQuotes {
-    /// What a quote is called where the quotes are only counted.
-    public static final String NOUN = "excused failure";
-
     /// What differs between two uses of an excuse for the same kind of evidence.
     private static final Pattern PARTICULARS =
             Pattern.compile(", and \\d+ more like it$|0x\\p{XDigit}+|\\d[\\d.,]*( [mµn]?s\\b)?");

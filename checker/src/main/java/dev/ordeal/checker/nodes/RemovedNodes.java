@@ -100,7 +100,7 @@ public final class RemovedNodes {
                 List.of(),
                 watched.isEmpty()
                         ? "no write was acknowledged while a node was removed or demoted"
-                        : "%s lost a vote, and led no term meanwhile"
+                        : "%s had no vote for a time, after a removal or demotion, and did not lead then"
                                 .formatted(compared.words(Unit.NODE)),
                 compared,
                 Rule.of(Rule.Kind.ALGORITHM, violated.isEmpty() ? List.of() : List.of(RULE)),

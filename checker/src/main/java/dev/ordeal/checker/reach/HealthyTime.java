@@ -167,7 +167,7 @@ final class HealthyTime {
                         Obstacle.Cause.NOT_OBSERVED,
                         String.format(
                                 Locale.ROOT,
-                                "faults struck a silent system during %.1f s of the %.1f s of load",
+                                "faults hit a system that was not answering during %.1f s of the %.1f s of load",
                                 silentNanos / 1e9,
                                 load.spanNanos() / 1e9),
                         Obstacle.SLOWER_PACE));

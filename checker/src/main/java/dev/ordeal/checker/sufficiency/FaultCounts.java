@@ -34,7 +34,7 @@ public record FaultCounts(List<Kind> kinds) {
         public String sentence() {
             String counts = "%s: %s of %s effective".formatted(kind, effective, planned());
             if (forProbes > 0) {
-                counts += ", %s of them added by Ordeal for its probes".formatted(forProbes);
+                counts += ", %s of them added by Ordeal to provoke bugs".formatted(forProbes);
             }
             for (var reason : skipped.entrySet()) {
                 counts += ", %s skipped (%s)".formatted(reason.getValue(), reason.getKey());
@@ -103,7 +103,7 @@ public record FaultCounts(List<Kind> kinds) {
                 .filter(it -> it.kind().equals(kind))
                 .findFirst()
                 .map(Kind::sentence)
-                .orElse(kind + ": no strike was planned in so short a time");
+                .orElse(kind + ": the run was too short to plan one");
     }
 
     /// The strikes of a kind, by their numbers. An event without a number is its own strike.

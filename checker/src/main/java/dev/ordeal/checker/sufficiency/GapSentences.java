@@ -48,7 +48,7 @@ final class GapSentences {
                     describe(introduce(missed), missed.obstacle(), overload);
             case Gap.StrikesStoppedWorking(var fault, int duds, String probe) ->
                     join(
-                            "%s stopped working: its last %s strikes had no effect (%s)"
+                            "%s stopped working: its last %s injections had no effect (%s)"
                                     .formatted(fault.name(), duds, probe),
                             "");
             case Gap.KindWithoutEffect(String kind, String counts) ->
@@ -122,11 +122,11 @@ final class GapSentences {
 
     private static String explainProbe(Mistake mistake) {
         if (mistake.needsStrike()) {
-            return ", because no probe got through its fault";
+            return ", because no request that tests it was answered during its fault";
         }
         return REFUSED_CONDITIONS.contains(mistake)
                 ? ", because the system refused no such request"
-                : ", because its probe got no answer";
+                : ", because the request that tests it got no answer";
     }
 
     private static String advise(Mistake mistake) {

@@ -35,7 +35,7 @@ final class LoadBounds {
             return Optional.empty();
         }
         String sentence =
-                "%s of %s planned strikes were skipped (%s)"
+                "%s of %s planned faults were skipped (%s)"
                         .formatted(
                                 faults.planned() - faults.struck(),
                                 faults.planned(),
@@ -59,7 +59,7 @@ final class LoadBounds {
             return Optional.empty();
         }
         String sentence =
-                "%s of %s strikes do not count: %s"
+                "%s of %s faults tested nothing: %s"
                         .formatted(unobserved.size(), strikes, unobserved.getFirst().sentence());
         return Optional.of(new Bound(Bound.Kind.FEWER_STRIKES, sentence));
     }

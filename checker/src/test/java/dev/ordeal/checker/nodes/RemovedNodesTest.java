@@ -83,7 +83,8 @@ final class RemovedNodesTest {
         see("n3", 1, ALL);
 
         assertThat(check().verdict().sentence())
-                .isEqualTo("1 node lost a vote, and led no term meanwhile");
+                .isEqualTo(
+                        "1 node had no vote for a time, after a removal or demotion, and did not lead then");
     }
 
     @Test

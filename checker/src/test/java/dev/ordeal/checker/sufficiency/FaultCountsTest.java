@@ -66,7 +66,7 @@ final class FaultCountsTest {
                         new FaultProbed(4, added, true, ""));
 
         assertThat(counts.sentence("kill"))
-                .isEqualTo("kill: 2 of 2 effective, 1 of them added by Ordeal for its probes");
+                .isEqualTo("kill: 2 of 2 effective, 1 of them added by Ordeal to provoke bugs");
     }
 
     @Test
@@ -87,8 +87,7 @@ final class FaultCountsTest {
                 .isEqualTo("kill: 1 of 4 effective, 2 skipped (the load was over)");
         assertThat(counts.sentence("pause"))
                 .isEqualTo("pause: 0 of 1 effective, 1 skipped (no node says that it leads)");
-        assertThat(counts.sentence("clock"))
-                .isEqualTo("clock: no strike was planned in so short a time");
+        assertThat(counts.sentence("clock")).isEqualTo("clock: the run was too short to plan one");
         assertThat(counts.isEffective("kill")).isTrue();
         assertThat(counts.isEffective("pause")).isFalse();
     }
@@ -104,7 +103,7 @@ final class FaultCountsTest {
 
         assertThat(LoadBounds.findUntriedStrikes(load, counts).orElseThrow().sentence())
                 .isEqualTo(
-                        "2 of 3 planned strikes were skipped (its event did not come; the load was over)");
+                        "2 of 3 planned faults were skipped (its event did not come; the load was over)");
     }
 
     @Test

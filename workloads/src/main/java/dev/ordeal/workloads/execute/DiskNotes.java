@@ -21,8 +21,17 @@ final class DiskNotes {
     /// Empty if no fault of the run touches a disk.
     static Optional<String> kind(Scenario scenario) {
         return scenario.spec().cluster().hasDiskKinds() && LiveClusters.needsDisks(scenario)
-                ? Optional.of("the disks are %1$s (--disk %1$s)".formatted(scenario.disk()))
+                ? Optional.of(describe(scenario.disk()))
                 : Optional.empty();
+    }
+
+    private static String describe(DiskKind disk) {
+        return "the disks are %1$s (--disk %1$s): %2$s"
+                .formatted(
+                        disk,
+                        disk == DiskKind.STRICT
+                                ? "a power failure may lose whatever was not synced"
+                                : "any fsync also makes earlier changes of directories durable");
     }
 
     /// Whether a violation needs strict disks, and what they did; empty if they did nothing that lenient ones do not.

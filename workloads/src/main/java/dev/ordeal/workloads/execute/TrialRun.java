@@ -2,14 +2,21 @@ package dev.ordeal.workloads.execute;
 
 import static dev.ordeal.checker.io.Json.JSON;
 
+import dev.ordeal.checker.commit.ClusterFacts;
+import dev.ordeal.checker.commit.NodeStreams;
+import dev.ordeal.checker.history.Histories;
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Transcript;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.EventLoop;
+import dev.ordeal.nemesis.system.Leadership;
+import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordedSecrets;
+import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.Trial;
@@ -50,6 +57,23 @@ public final class TrialRun {
         UserChecks.runPrograms(plan, history)
                 .forEach(finding -> checks.add(TriedCheck.ofProgram(finding)));
         return new Trial.Report(report.entries(), checks, report.failure());
+    }
+
+    /// Says which further log patterns would add which rules, after a trial of a replicated store that has used this directory.
+    public static List<String> suggestLogPatterns(RunSpec spec, TestedSystem system, Path nodes) {
+        List<NodeStreams> logged =
+                NodeId.first(spec.nodes()).stream()
+                        .map(NodeId::name)
+                        .filter(node ->
+                                Files.exists(nodes.resolve(node).resolve(NodeStreams.LOGGED)))
+                        .map(node -> NodeStreams.readLogged(node, nodes.resolve(node)))
+                        .toList();
+        Path history = nodes.resolveSibling(HISTORY);
+        boolean isReplicated =
+                spec.nodes() > 1 && (system instanceof Leadership || !logged.isEmpty());
+        return isReplicated && Files.exists(history)
+                ? ClusterFacts.logged(Histories.readWritten(history), logged, 0).hints()
+                : List.of();
     }
 
     private static Trial.Report trial(

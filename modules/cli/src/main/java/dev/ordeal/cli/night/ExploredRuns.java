@@ -213,7 +213,7 @@ record ExploredRuns(
     private NextStep describeCommand(String command, Path corpus) {
         if (Files.exists(corpus)) {
             return new NextStep(
-                    "to search with the same options, but other tries, because this search began with the corpus of earlier nights",
+                    "to search with the same options, but other tries, because this search began with the best plans of earlier nights",
                     command);
         }
         return shard.equals(Shard.WHOLE)

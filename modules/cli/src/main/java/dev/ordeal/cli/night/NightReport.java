@@ -74,21 +74,21 @@ record NightReport(Night night, Signatures signatures, Path folder) {
     void printBriefly(PrintWriter out) {
         printBugs(night.bugs().stream().filter(Bug::failsJob).toList(), out);
         BriefLines lines = new BriefLines(BRIEF_LINES);
-        lines.addSome(night.warnings().stream().map("warning: "::concat).toList(), 4, "warning");
+        lines.addSome(night.warnings().stream().map("warning: "::concat).toList(), 4, "warning%s");
         lines.addSome(
                 night.bugs().stream()
                         .filter(bug -> !bug.failsJob())
                         .map(bug -> BugLines.format(bug).getFirst())
                         .toList(),
                 3,
-                "more bug");
-        lines.addSome(night.bounds().stream().map(Bound::toLine).toList(), 3, "bound");
+                "more bug%s");
+        lines.addSome(night.bounds().stream().map(Bound::toLine).toList(), 3, BriefLines.BOUNDS);
         lines.count(
                 (int) night.campaigns().stream().mapToLong(Night.Campaign::undecided).sum(),
-                "undecided run");
+                "undecided run%s");
         int excuses = (int) night.notes().stream().filter(ExcuseQuotes::isQuote).count();
-        lines.count(excuses, ExcuseQuotes.NOUN);
-        lines.count(night.notes().size() - excuses, "note");
+        lines.count(excuses, BriefLines.EXCUSES);
+        lines.count(night.notes().size() - excuses, BriefLines.NOTES);
         lines.toList().forEach(out::println);
         out.println("report: " + folder.resolve("index.html"));
         out.println(NightShard.exitCodeOf(night) + ": " + night.sentence());

@@ -55,7 +55,7 @@ record NightVerdict(
                                 + ": "
                                 + (campaign.neverStruck().isEmpty()
                                         ? OpportunityTotals.describe(campaign.neverTested())
-                                        : "faults without a strike that counts: "
+                                        : "faults that never took effect while clients were active: "
                                                 + String.join(", ", campaign.neverStruck())));
             }
         }

@@ -149,7 +149,7 @@ final class RecordedRuns {
                 turn.addBound(
                         new Bound(
                                 Bound.Kind.NOT_REACHED,
-                                "%s of its %s combinations did not fit tonight"
+                                "%s of its %s combinations of options did not fit tonight"
                                         .formatted(untried.size(), combinations.size())));
             }
         }

@@ -60,17 +60,19 @@ public record FaultTotals(
         return sums;
     }
 
-    /// `faults without a strike that counts: clock, pause`; empty if each entry has one.
+    /// `faults that never took effect while clients were active: clock, pause`; empty if each entry has one.
     public String missing() {
         String entries =
                 counted.entrySet().stream()
                         .filter(each -> each.getValue() == 0)
                         .map(Map.Entry::getKey)
                         .collect(Collectors.joining(", "));
-        return entries.isEmpty() ? "" : "faults without a strike that counts: " + entries;
+        return entries.isEmpty()
+                ? ""
+                : "faults that never took effect while clients were active: " + entries;
     }
 
-    /// `kill 3, membership 1 (1 for probes), partition 0`.
+    /// `kill 3, membership 1 (1 extra), partition 0`.
     @Override
     public String toString() {
         return effective.entrySet().stream()
@@ -79,6 +81,6 @@ public record FaultTotals(
     }
 
     private String describeProbes(String kind) {
-        return forProbes.containsKey(kind) ? " (%s for probes)".formatted(forProbes.get(kind)) : "";
+        return forProbes.containsKey(kind) ? " (%s extra)".formatted(forProbes.get(kind)) : "";
     }
 }

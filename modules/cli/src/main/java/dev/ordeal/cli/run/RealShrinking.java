@@ -85,7 +85,7 @@ record RealShrinking(Scenario given, Path results, int maxRuns, Duration time, P
     private static String size(Scenario scenario) {
         return "%s, %s, %s and %s"
                 .formatted(
-                        Plural.plain(scenario.strikes().size(), "strike"),
+                        Plural.plain(scenario.strikes().size(), "fault"),
                         Plural.plain(ChanceShrinker.keys(scenario).size(), "key"),
                         Plural.plain(scenario.spec().clients(), "client"),
                         length(scenario.spec().time().toNanos()));

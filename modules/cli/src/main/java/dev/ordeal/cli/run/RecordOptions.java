@@ -68,8 +68,13 @@ final class RecordOptions {
 
     /// Prints a violation, and what to do with it.
     void printViolation(JudgedRun judged, RunDirectory run) {
+        printViolation(verbose() ? judged.text() : judged.brief(), judged, run);
+    }
+
+    /// The same with another text for the violation.
+    void printViolation(String text, JudgedRun judged, RunDirectory run) {
         PrintWriter messages = messages();
-        messages.print(verbose() ? judged.text() : judged.brief());
+        messages.print(text);
         if (judged.report() != null) {
             messages.println("report: " + run.report());
         }

@@ -192,7 +192,7 @@ public final class ReplayCommand extends OrdealCommand {
         Scenario scenario = record.rules.addTo(disk.applyTo(on(kind, recorded))).enablingTriggers();
         WrongArgument.when(
                 scenario.hasTriggers() && scenario.timing() == null,
-                "a strike of this plan has a trigger, which needs --cluster virtual");
+                "a fault of this plan waits for an event, which needs --cluster virtual");
         if (recorded.disk() == DiskKind.STRICT
                 && !kind.hasDiskKinds()
                 && LiveClusters.needsDisks(recorded)) {
@@ -310,11 +310,11 @@ public final class ReplayCommand extends OrdealCommand {
         for (Strike strike : scenario.strikes()) {
             Optional<String> why = nodes.whyUnsupported(strike.fault());
             if (why.isPresent()) {
-                String what = "strike %s, %s".formatted(strike.id(), strike.fault().text());
+                String what = "fault %s, %s".formatted(strike.id(), strike.fault().text());
                 messages.println("not repeated: " + what + ": " + why.get());
             } else if (strike.fault().aimsAtTheLeader() && strike.course() != null) {
                 messages.printf(
-                        "strike %s, %s, hits the leader at that time, which may be a different node than in the recorded run%n",
+                        "fault %s, %s, hits the leader at that time, which may be a different node than in the recorded run%n",
                         strike.id(), strike.fault().text());
                 strikes.add(strike.open());
             } else {

@@ -39,34 +39,25 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
 
     @Override
     public void tried(Exploration.Progress progress) {
-        if (line.isDue()) {
-            line.print(
-                    !progress.stage().isEmpty()
-                            ? "%s, %s"
-                                    .formatted(
-                                            progress.tries() == 1
-                                                    ? "1 try"
-                                                    : progress.tries() + " tries",
-                                            progress.stage())
-                            : "%s %s, %s, %s behaviours, the last new one %s s ago"
-                                    .formatted(
-                                            progress.tries(),
-                                            progress.tries() == 1 ? "try" : "tries",
-                                            SearchText.virtualTime(
-                                                    progress.virtualTime().toNanos()),
-                                            progress.behaviours(),
-                                            progress.sinceNew().toSeconds()));
-        }
+        String tries =
+                progress.tries() == 1
+                        ? "1 try (simulated run)"
+                        : progress.tries() + " tries (simulated runs)";
+        line.printIfDue(
+                progress.stage().isEmpty()
+                        ? "%s; the coverage last grew %s s ago"
+                                .formatted(tries, progress.sinceNew().toSeconds())
+                        : tries + "; tested " + progress.stage());
     }
 
     @Override
     public void progress(int runs, Scenario smallest) {
-        line.printIfDue("shrinking: " + Plural.plain(runs, "run"));
+        line.printIfDue("shrinking the failing plan: " + Plural.plain(runs, "run"));
     }
 
     @Override
     public void confirming(String progress) {
-        line.printIfDue("repeating it in a new process, " + progress);
+        line.printIfDue("repeating the violation in a new process, " + progress);
     }
 
     @Override

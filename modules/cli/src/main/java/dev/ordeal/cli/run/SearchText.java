@@ -50,19 +50,19 @@ final class SearchText {
         out.println(describeTries(summary));
         listFindings(summary).forEach(out::println);
         BriefLines lines = new BriefLines(BRIEF_LINES);
-        lines.addSome(listKnown(summary), 2, "known bug");
+        lines.addSome(listKnown(summary), 2, "known bug%s");
         if (summary.tries() > 0) {
             summary.addRowsTo(lines);
         }
-        lines.addSome(listDoubts(summary), 2, "undecided case");
+        lines.addSome(listDoubts(summary), 2, "reason%s why tries got no verdict");
         int excuses = (int) remarks.stream().filter(ExcuseQuotes::isQuote).count();
-        lines.count(excuses, ExcuseQuotes.NOUN);
-        lines.count(remarks.size() - excuses, "note");
+        lines.count(excuses, BriefLines.EXCUSES);
+        lines.count(remarks.size() - excuses, BriefLines.NOTES);
         lines.toList().forEach(out::println);
     }
 
     private static String describeTries(SearchSummary summary) {
-        return "Tries: %s in %s: %s valid, %s violated, %s undecided, %s failed"
+        return "Tries: %s in %s: %s valid, %s violated, %s undecided, %s failed (a try is one simulated run)"
                 .formatted(
                         summary.tries(),
                         virtualTime(summary.virtualNanos()),
@@ -145,7 +145,7 @@ final class SearchText {
         List<String> names =
                 goals.entrySet().stream()
                         .filter(goal -> goal.getValue() == reached)
-                        .map(Map.Entry::getKey)
+                        .map(goal -> Reach.describeGoal(goal.getKey()))
                         .toList();
         if (!names.isEmpty()) {
             out.println(heading + Printable.line(Descriptions.firstOf(names, MAX_GOALS, "; ")));
@@ -166,9 +166,9 @@ final class SearchText {
         String advice =
                 50 * late > total
                         ? "coverage is still growing, so a larger --budget would help"
-                        : "more time would mostly repeat what was covered; add settings or chores to reach new states";
+                        : "more time would mostly repeat what was covered; add settings or maintenance tasks (chores) to reach new states";
         out.printf(
-                "Behaviours: %s %s, of which %s were found in the second half: %s%n",
+                "Coverage: %s %s distinct events and states, of which %s came in the second half of the search: %s%n",
                 bars, total, late, advice);
     }
 

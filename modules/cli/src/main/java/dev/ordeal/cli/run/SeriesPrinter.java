@@ -2,7 +2,6 @@ package dev.ordeal.cli.run;
 
 import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.history.Printable;
-import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.cli.results.FaultTotals;
 import dev.ordeal.cli.results.RunTable;
@@ -96,7 +95,9 @@ final class SeriesPrinter {
         } else if (code == ExitCode.VIOLATED && judged != null && !hasShownViolation) {
             hasShownViolation = true;
             progress.close();
-            terminal.printViolation(judged, directory);
+            String heading = "seed %s: violated".formatted(run.summary().seed());
+            terminal.printViolation(
+                    judged.brief().replaceFirst("^VIOLATED", heading), judged, directory);
         } else if (code != ExitCode.VALID && ++runsNotValid <= MAX_NAMED_RUNS) {
             progress.close();
             printVerdict(run, directory, host);
@@ -138,11 +139,13 @@ final class SeriesPrinter {
             RunEnding.addMistakes(lines, mistakes, MAX_LINES_PER_TOPIC);
         }
         lines.addSome(
-                total.bounds().stream().map(Bound::toLine).toList(), MAX_LINES_PER_TOPIC, "bound");
-        lines.count(runsNotValid - MAX_NAMED_RUNS, "more violated or undecided run");
+                total.bounds().stream().map(Bound::toLine).toList(),
+                MAX_LINES_PER_TOPIC,
+                BriefLines.BOUNDS);
+        lines.count(runsNotValid - MAX_NAMED_RUNS, "more run%s without a valid verdict");
         lines.count(
                 results.runs().stream().mapToInt(run -> run.summary().excuses().size()).sum(),
-                ExcuseQuotes.NOUN);
+                BriefLines.EXCUSES);
         lines.toList().forEach(messages::println);
         Path page = terminal.results().resolve("index.html");
         if (Files.exists(page)) {

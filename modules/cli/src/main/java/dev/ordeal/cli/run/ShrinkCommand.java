@@ -238,7 +238,7 @@ public final class ShrinkCommand extends OrdealCommand {
         return "%s: %s, %s, %s"
                 .formatted(
                         Plural.of(runs, "run"),
-                        Plural.of(smallest.strikes().size(), "strike"),
+                        Plural.of(smallest.strikes().size(), "fault"),
                         Plural.of(smallest.plan().operationCount(), "operation"),
                         Plural.of(smallest.spec().nodes(), "node"));
     }
@@ -269,7 +269,7 @@ public final class ShrinkCommand extends OrdealCommand {
         RunPlan before = first.plan();
         String how = shrunk.end().inWords();
         out().printf("%s in %s: ", how, Plural.of(shrunk.runs(), "run"));
-        out().printf("strikes %s → %s, ", first.strikes().size(), shrunk.strikes());
+        out().printf("faults %s → %s, ", first.strikes().size(), shrunk.strikes());
         out().printf(
                         Locale.ROOT,
                         "operations %,d → %,d, ",

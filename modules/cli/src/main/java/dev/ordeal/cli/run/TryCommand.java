@@ -133,6 +133,9 @@ public final class TryCommand extends OrdealCommand {
         text.printEntries(out());
         out().println();
         text.printNotes(out(), new ContainerNotes(nodes).sentences());
+        if (report.failure().isEmpty()) {
+            text.printNotes(out(), TrialRun.suggestLogPatterns(spec, tested, nodes));
+        }
         out().printf("logs of the nodes: %s%n", nodes);
         tested.claims().levels().keySet().stream()
                 .filter(other -> !other.equals(spec.workload().name()))

@@ -166,7 +166,9 @@ final class NightlyCommandTest {
                 .isEqualTo(2);
         assertThat(summary("2026-03-01").campaigns().getFirst().valid()).isOne();
         assertThat(summary("2026-03-01").warnings())
-                .anyMatch(it -> it.startsWith("nodes: faults without a strike that counts: "));
+                .anyMatch(it ->
+                        it.startsWith(
+                                "nodes: faults that never took effect while clients were active: "));
     }
 
     @Test

@@ -124,7 +124,7 @@ final class EpisodeFindingIT {
     void aFixThatRemovesTheCallPassesInAFewTries() throws IOException {
         assertThat(retest(0, "none", program -> program))
                 .containsPattern(
-                        "not found again in [34] tries, with \\d\\d variants of its episode at today's calls");
+                        "not found again in [34] tries, with \\d\\d variants of the failing request at today's calls");
     }
 
     @Test

@@ -90,6 +90,12 @@ final class PeersIT {
     }
 
     @Test
+    void aTrialSaysWhichLogPatternsWouldAddRules() throws IOException {
+        assertThat(store("/{key}", BY_ARGUMENTS).ordeal(0, "try" + WHERE))
+                .contains("note: to check that", "add to an invariant  leads: ");
+    }
+
+    @Test
     void aTrialGoesOnToTheNodeThatLeads() throws IOException {
         String lastLeads =
                 "join: {command: [sh, -c, \"[ {id} != n3 ] || printf {address:client} > {data}/leader\"]}";

@@ -194,7 +194,8 @@ final class SeveralRunsTest {
 
     @Test
     void aSearchWithoutAKindOfFaultIsUndecided() {
-        String missing = "faults without a strike that counts: clock, partition, pause";
+        String missing =
+                "faults that never took effect while clients were active: clock, partition, pause";
         String end = "UNDECIDED: 2 valid, 0 violated, 0 undecided, 0 failed, 0 not run; " + missing;
         assertThat(ordeal(MANY_FAULTS + " --seeds 5..6")).isEqualTo(2);
         assertThat(line("all 2 .*")).contains("pause 0", missing);
@@ -280,6 +281,7 @@ final class SeveralRunsTest {
     void aNamedVariantHasToCountInSomeRun() {
         assertThat(ordeal(RUN + " --nodes 2 --faults kill:one,kill:minority --seeds 1..4"))
                 .isEqualTo(2);
-        assertThat(last()).endsWith("faults without a strike that counts: kill:minority");
+        assertThat(last())
+                .endsWith("faults that never took effect while clients were active: kill:minority");
     }
 }

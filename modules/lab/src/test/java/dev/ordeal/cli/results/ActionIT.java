@@ -154,7 +154,7 @@ final class ActionIT {
         Folders.copyAll(STORE, checkout);
 
         assertThat(runStep(checkout, "nightly", TOKEN))
-                .contains("starting from the corpus of the last search")
+                .contains("starting from the best plans of the last search")
                 .doesNotContain(SECRETS);
 
         assertThat(Night.all(results)).hasSize(2);

@@ -162,10 +162,10 @@ record ReportAudit(BrowserTab tab, URI report, RecordFiles files) {
             String lifted = unconfirmed.contains(id) ? "that it has healed" : "is healed";
             String ending =
                     files.findLift(strike) == Long.MAX_VALUE ? "when the record ends" : lifted;
-            assertThat(rows)
-                    .anyMatch(row -> row.startsWith("strike " + id + ",") && row.endsWith(ending));
+            String label = id.asInt() > 1_000 ? "extra fault " + id.asInt() % 1_000 : "fault " + id;
+            assertThat(rows).anyMatch(row -> row.startsWith(label + ",") && row.endsWith(ending));
         }
-        assertThat(banner.contains("No probe confirmed")).isEqualTo(!unconfirmed.isEmpty());
+        assertThat(banner.contains("could not confirm the heal")).isEqualTo(!unconfirmed.isEmpty());
         assertThat(banner.contains("Overload"))
                 .isEqualTo(files.named("overloaded").findAny().isPresent());
         for (JsonNode incident : files.named("incident").toList()) {

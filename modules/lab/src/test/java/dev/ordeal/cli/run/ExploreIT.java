@@ -218,7 +218,7 @@ final class ExploreIT {
                 directory.resolve("suite.yaml"),
                 "budget: 8m\ncampaigns: {search: {explore: register, system: %s, rate: 20, faults: kill, runs: 7}}\n"
                         .formatted(system));
-        String kept = "the surveys of the last search still hold";
+        String kept = "the measurements of the last search still hold";
 
         ordeal(0, "nightly DIR/suite.yaml --date 2027-01-01");
         assertThat(out.toString()).doesNotContain(kept);

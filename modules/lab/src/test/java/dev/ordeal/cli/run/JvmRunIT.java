@@ -179,7 +179,7 @@ final class JvmRunIT {
 
         assertThat(out.toString())
                 .containsPattern(
-                        "shrunk.* in \\d+ runs?: strikes \\d+ → \\d+, operations \\d+ → \\d+");
+                        "shrunk.* in \\d+ runs?: faults \\d+ → \\d+, operations \\d+ → \\d+");
     }
 
     /// The first request was carried out, and its answer lost. The second one says that nothing has changed.

@@ -101,7 +101,7 @@ final class RunIT {
         out.getBuffer().setLength(0);
         assertThat(ordeal("timing", latest().toString(), "--node", "n1,n3")).isZero();
         assertThat(out.toString())
-                .contains("time  n1", "LEADER t", "strike 1,", "phase heal")
+                .contains("time  n1", "LEADER t", "fault 1,", "phase heal")
                 .doesNotContain("  n2");
         assertThat(out.toString().lines()).allMatch(line -> line.length() <= Output.WIDTH);
         assertThat(ordeal("timing", latest().toString(), "--node", "n4")).isEqualTo(254);

@@ -113,7 +113,7 @@ final class ShortOutputTest {
                                 + " --bug local-read --faults partition:leader --ignore invariants --seeds 1..12");
 
         assertThat(String.join("\n", lines))
-                .containsSubsequence("VIOLATED: ", "Evidence", "report: ");
+                .containsSubsequence("seed 1: violated: ", "Evidence", "report: ");
         assertThat(lines.getLast()).startsWith("VIOLATED: ").contains("1 violated");
     }
 

@@ -83,7 +83,7 @@ final class ShrinkIT {
                 .contains("try 1: ", ": not violated", "VIOLATED: n1 wrote to its log: panic")
                 .contains("ordeal replay " + latest().plan())
                 .containsPattern(
-                        "This proves that 1 strike, 0 keys, 1 client and .* are enough to violate nodes .*, and again in 5 of 5 tries");
+                        "This proves that 1 fault, 0 keys, 1 client and .* are enough to violate nodes .*, and again in 5 of 5 tries");
         Scenario small = Plans.read(latest().plan());
         assertThat(small.plan().strikes()).hasSize(1);
         // The first run has gone on beyond its 4 s, until each kind of kill had been tested.

@@ -408,7 +408,7 @@ final class ScreenAudit {
     }
 
     private void addNodes() {
-        lines.add("The nodes in the evidence|The lines that led there", part -> true);
+        lines.add("The nodes in the evidence|Log lines and messages before it", part -> true);
         lines.add(
                 "#<n> \\(<text>\\) was acknowledged, but no node recorded that it applied it",
                 part ->
@@ -570,11 +570,12 @@ final class ScreenAudit {
                         run.events("node", part[2], "role", "leader", "term", part[3]).stream()
                                 .anyMatch(event -> isPast(part[1], event.path("nanos").asLong())));
         lines.add(
-                "<time>  strike <n>, ([^:,]+)(?:, is (?:healed|lifted, but .+|still in force .+)|: <text>)",
+                "<time>  (?:extra )?fault <n>, ([^:,]+)(?:, is (?:healed|lifted, but .+|still in force .+)|: <text>)",
                 part ->
                         faults.stream()
                                 .filter(fault ->
-                                        has(fault.strike(), "strike", part[2])
+                                        fault.strike().path("strike").asInt() % 1_000
+                                                        == Integer.parseInt(part[2])
                                                 && run.nameOf(fault).equals(part[3]))
                                 .anyMatch(fault ->
                                         part[4].isEmpty()

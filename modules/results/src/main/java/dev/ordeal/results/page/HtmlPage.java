@@ -48,6 +48,7 @@ public final class HtmlPage {
         List.of("blocks.js", "finding.js", "words.js", "address.js")
                 .forEach(name -> all.add(own(name)));
         all.addAll(scripts);
+        all.add(own("terms.js"));
         Map<String, String> filled = new HashMap<>(parts);
         filled.put("STYLE", own(CHARTS + "uPlot.min.css") + own("page.css"));
         filled.put("HASHES", all.stream().map(HtmlPage::hash).collect(joining(" ")));

@@ -10,7 +10,7 @@
  */
 function matchWords(query) {
   const LETTER = "[\\p{L}\\p{N}_]";
-  const words = query.replace(/[,;](?!\S)/g, "").match(/\b(?:seed|process|client|strike|term|key|index) -?\d+(?!\S)|\S+/gi) || [];
+  const words = query.replace(/[,;](?!\S)/g, "").match(/\b(?:seed|process|client|fault|term|key|index) -?\d+(?!\S)|\S+/gi) || [];
   const patterns = words.map((word, place) => {
     const before = new RegExp("^" + LETTER, "u").test(word) ? `(?<!${LETTER})` : "";
     const mayGoOn = place === words.length - 1 && !/\d$/.test(word);

@@ -52,7 +52,7 @@ function listing(top, files) {
   function faultsInEffect({ figures }, unit = "") {
     if (!figures) return "–";
     const total = (counts) => Object.values(counts || {}).reduce((a, b) => a + b, 0), forProbes = total(figures.forProbes);
-    return [`${total(figures.effective)} of ${figures.strikes}${unit}`, forProbes ? el("div", { class: "muted" }, forProbes + " for probes") : null];
+    return [`${total(figures.effective)} of ${figures.strikes}${unit}`, forProbes ? el("div", { class: "muted" }, forProbes + " added by Ordeal") : null];
   }
   const searches = (some) => table(null, ["Written", "Verdict", "Search", "Result", "Tries"], some.map(({ page, head, bugs }) => [
     head.writtenAt.slice(0, 16).replace("T", " "), badge(head.verdict === "valid" && bugs.length ? "known" : head.verdict), link(page, head.name) || head.name,

@@ -32,7 +32,7 @@
     const withReason = (run) => el("div", {}, el("p", {}, campaignLink(campaign.name), ": " + run.reason), run.command ? command(run.command) : null);
     const sentences = [
       unexplained > 0 && plural(unexplained, undecided.length ? "more run" : "run") + " got no verdict",
-      idleFaults.length && "no strike of these faults counted: " + idleFaults.join(", "),
+      idleFaults.length && "these faults never took effect while clients were active: " + idleFaults.join(", "),
       campaign.tested.skipped.length && plural(campaign.tested.skipped.length, "test") + " did not fit into the budget",
       !campaign.runs && (night.endedAt ? "it made no run" : "none of its runs is finished and counted yet"),
       campaign.coverage[DOUBTS] && !undecided.length && plural(campaign.coverage[DOUBTS], "result") + " may hide a violation",
@@ -54,7 +54,7 @@
     const effective = countsOf(campaign, EFFECTIVE), forProbes = countsOf(campaign, FOR_PROBES);
     if (!effective.length) return [...new Set(searchesOf(campaign.tested).flatMap((search) => search.faults))].join(", ") || "none counted";
     const total = (counts) => count(counts.reduce((sum, [, n]) => sum + n, 0)), each = (counts) => counts.map(([kind, n]) => `${count(n)}\u00a0×\u00a0${kind}`).join(", ");
-    const added = `Ordeal added ${total(forProbes)} of them (${each(forProbes)}) for its probes, for example to make a node lead that has caught up.`;
+    const added = `Ordeal added ${total(forProbes)} of them (${each(forProbes)}) to provoke bugs, for example to make a node lead that has caught up.`;
     return [`${total(effective)} in all: ${each(effective)}`, forProbes.length ? el("div", { class: "muted" }, added) : null];
   }
   function showTested() {

@@ -16,7 +16,7 @@
   const remarks = [head.plantedBug && `The bug "${head.plantedBug}" was planted in the nodes of this search: a violation is expected.`, ...rows.filter(isBound)].filter(Boolean);
   if (remarks.length) document.querySelector(".banner").append(el("ul", { class: "remarks" }, remarks.map((remark) => el("li", {}, remark))));
   document.querySelector(".banner").after(blocks.nextSteps(head.nextSteps));
-  byId("tiles").append(...[["Tries", total], ...Object.entries(head.tries), ["Behaviours", curve.at(-1)]].map(([name, n]) => el("div", {}, el("dt", {}, name), el("dd", {}, count(n)))));
+  byId("tiles").append(...[["Tries", total], ...Object.entries(head.tries), ["Coverage", curve.at(-1)]].map(([name, n]) => el("div", {}, el("dt", {}, name), el("dd", {}, count(n)))));
   if (!head.ended) byId("tiles").after(el("p", { class: "notice" }, `The search had not ended at ${head.writtenAt.replace("T", " ")}. Reload the page to see more.`));
 
   /** A record may have no card, and a bug that was known has no record. */
@@ -66,7 +66,7 @@
 
   const counts = (kind, verb, byName) => (Object.keys(byName).length ? table(null, [kind, verb, "Violated in"],
     Object.entries(byName).sort(([, a], [, b]) => a.tries - b.tries).map(([name, n]) => [name, n.tries ? tries(n.tries) : never(), n.violated ? tries(n.violated) : "–"]), ["", "number", "number"]) : null);
-  section("checks", "Checks and assertions", counts("Check", "Decided in", tested.checks), counts("Assertion", "Reached in", tested.assertions),
+  section("checks", "Checks and assertions", counts("Check", "Reached a verdict in", tested.checks), counts("Assertion", "Reached in", tested.assertions),
     tested.tries < total ? hint(`Only ${count(tested.tries)} of ${tries(total)} are counted here, because the search was resumed.`) : null);
 
   const [statusHead, ...statusRows] = tested.statuses.table;
@@ -95,9 +95,9 @@
   section("bounds", "How far it went", el("ul", {}, bounds.map((sentence) => el("li", {}, sentence))));
 
   const stage = el("div", { class: "stage chart" });
-  section("curve", "Behaviours by try", hint("While the curve rises, more tries show more."), stage);
+  section("curve", "Coverage by try", hint("The number of distinct events and states that the tries have reached. While the curve rises, a longer search tests more."), stage);
   const points = new Map([[0, 0], ...curve.map((behaviours, i) => [Math.ceil(total * (i + 1) / curve.length), behaviours])]);
-  const drawn = chart(stage, "Behaviours by try", [...points.keys()], [{ label: "behaviours", ink: "ok", width: 2, dash: [], values: [...points.values()] }], {
+  const drawn = chart(stage, "Coverage by try", [...points.keys()], [{ label: "events and states", ink: "ok", width: 2, dash: [], values: [...points.values()] }], {
     format: count, gutter: 52, at: (x) => "after " + tries(x), ticks: () => distinct([0, 1, 2, 3, 4].map((i) => Math.round(total * i / 4))).map((x) => [x, count(x)]),
   });
   const draw = () => drawn.show(0, total);

@@ -330,7 +330,7 @@ final class SitePageIT {
                     .contains(
                             "no answers for 36 s",
                             "ordeal run --seed 5",
-                            "no strike of these faults counted: clock",
+                            "these faults never took effect while clients were active: clock",
                             "elections fell by half");
             assertThat(tab.texts("#tested").getFirst()).contains("ordeal run register", "kill");
             assertThat(

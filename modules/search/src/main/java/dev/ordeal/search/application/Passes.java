@@ -498,7 +498,9 @@ public final class Passes {
         if (slot.hasMissedAtStart) {
             list.countMiss(
                     slot.id,
-                    hasVerdict ? "its episode did not reach the event" : "its try got no verdict");
+                    hasVerdict
+                            ? "its request did not reach the point of the fault"
+                            : "its try got no verdict");
         } else {
             list.countMiss(slot.id);
         }

@@ -119,7 +119,7 @@ public final class CauseExperiments {
             healthy = trials.run(controls);
         }
         if (!healthy.failed() && !healthy.hasTested(0)) {
-            throw new NoVerdictException("the episode did not run to its end without its fault");
+            throw new NoVerdictException("the request did not run to its end without its fault");
         }
         certain.add(counted(Change.WITHOUT_FAULT, healthy));
         if (healthy.failed()) {
@@ -159,10 +159,10 @@ public final class CauseExperiments {
                                         "the event of the fault does not come in every run"));
         return findWindow(gaps, 1)
                 .orElseThrow(
-                        () -> new NoVerdictException("the unchanged episode did not fail again"));
+                        () -> new NoVerdictException("the unchanged request did not fail again"));
     }
 
-    /// Empty if the unchanged episode did not fail afterwards.
+    /// Empty if the unchanged request did not fail afterwards.
     private Optional<TestedCause> findWindow(StrikePlaces gaps, int perTry)
             throws NoVerdictException {
         Edge.Probe probe = group -> passed(gaps, group);

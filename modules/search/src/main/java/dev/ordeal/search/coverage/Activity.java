@@ -28,6 +28,16 @@ public enum Activity {
         return words;
     }
 
+    /// Names it for a reader. Stored searches have its [#words], which therefore cannot change.
+    public String describe() {
+        return switch (this) {
+            case APPEND -> "a log append";
+            case TRUNCATION -> "a log truncation";
+            case TRANSFER -> "a snapshot transfer";
+            case ELECTION, RESTART, SNAPSHOT -> words;
+        };
+    }
+
     /// The purpose of the round of faults that lists its steps.
     public String surveyPurpose() {
         return "the survey of " + words;

@@ -125,19 +125,19 @@ record CorpusFile(
     /// Adds the stored plans to a corpus, and returns a note for the user. A search is sound without them, so this never fails.
     String addPlansTo(Corpus corpus, Space space) {
         if (!description.equals(ProgramFingerprints.ofDescription(space.base()))) {
-            return "the corpus of the last search is not used, because the description has changed";
+            return "the best plans of the last search are not used, because the description has changed";
         }
         long added = plans.stream().filter(plan -> add(plan, corpus, space)).count();
-        return "starting from the corpus of the last search: " + Plural.plain(added, "plan");
+        return "starting from the best plans of the last search: " + Plural.plain(added, "plan");
     }
 
     /// Says why [#find] has refused a file that exists.
     static String explainRefusal(Path file) {
         try {
-            return "the corpus of the last search is not used, because a newer Ordeal wrote it, in version "
+            return "the best plans of the last search are not used, because a newer Ordeal wrote it, in version "
                     + read(file).formatVersion;
         } catch (IOException e) {
-            return "the corpus of the last search cannot be read: "
+            return "the best plans of the last search cannot be read: "
                     + Failure.oneLine(String.valueOf(e.getMessage()));
         }
     }

@@ -77,8 +77,7 @@ public final class Exploration {
     /// The state of a search, with the real time since a try showed a new behaviour.
     ///
     /// @param stage how far its serial check or its first pass is, in words; empty if it has neither
-    public record Progress(
-            int tries, Duration virtualTime, int behaviours, Duration sinceNew, String stage) {}
+    public record Progress(int tries, Duration sinceNew, String stage) {}
 
     private final Space space;
     private final Journal journal;
@@ -123,7 +122,7 @@ public final class Exploration {
                 corpus.map(stored -> stored.listKeptSurveys(space.base())).orElse(List.of());
         page = SearchPageWriter.resuming(journal.directory(), results);
         if (!keptSurveys.isEmpty()) {
-            remark("the programs are unchanged, so the surveys of the last search still hold");
+            remark("the programs are unchanged, so the measurements of the last search still hold");
         }
         plans = new GuidedPlans(this.space, keptSurveys);
         page.namePlantedBug(space.base().bug());
@@ -470,8 +469,6 @@ public final class Exploration {
         listener.tried(
                 new Progress(
                         plans.tries(),
-                        Duration.ofNanos(counts.virtualNanos()),
-                        plans.behaviours().size(),
                         Duration.ofNanos(System.nanoTime() - lastNewNanos),
                         SummaryRows.progress(bounds())));
     }
@@ -481,11 +478,12 @@ public final class Exploration {
         if (measured.profile() != null
                 && !measured.profile().takesFreshKeys()
                 && !space.fixed().contains(Space.Part.KEYS)) {
-            remark("note: a new key does not behave like the first ones, so episodes share those");
+            remark(
+                    "note: a new key does not behave like the first ones, so all experiments share those");
         }
         if (!measured.episodes().earlyEnd().isEmpty()) {
             remark(
-                    "note on try %s: %s. Its remaining episodes are planned again"
+                    "note on try %s: %s. Its remaining experiments are planned again"
                             .formatted(index, measured.episodes().earlyEnd()));
         }
     }

@@ -159,16 +159,14 @@ final class FirstPass {
     private void remarkLeftOut(Activity activity, String reason) {
         list.remark(
                 Account.Topic.LEFT_OUT,
-                "faults during %s, because %s".formatted(activity.words(), reason));
+                "faults during %s, because %s".formatted(activity.describe(), reason));
     }
 
     /// Whether `--time` leaves room for a task. If not, the summary will say so.
     private boolean hasTimeFor(PassTask task) {
         boolean hasTime = plans.hasTimeFor(List.of(task));
         if (!hasTime) {
-            list.remark(
-                    Account.Topic.LEFT_OUT,
-                    "the experiments of the first pass that need a longer --time");
+            list.remark(Account.Topic.LEFT_OUT, "the planned faults that need a longer --time");
         }
         return hasTime;
     }
@@ -357,7 +355,7 @@ final class FirstPass {
         if (!surveys.containsKey(activity)) {
             addExperiments(steps, survey.operations());
             if (steps.isEmpty()) {
-                remarkLeftOut(activity, "no survey has shown its steps");
+                remarkLeftOut(activity, "no run has shown its system calls");
             }
         }
         if (surveys.isEmpty()) {

@@ -32,6 +32,21 @@ public record Reach(
     /// Begins the milestone of a mistake.
     static final String OPPORTUNITY = "an opportunity to show that ";
 
+    private static final String STRIKE = "a strike of ";
+    private static final String THAT_COUNTS = " that the system felt and the clients observed";
+
+    /// Words a key of `expected` or `milestones` for a reader. The keys are stored, and so cannot change.
+    public static String describeGoal(String key) {
+        if (key.startsWith(OPPORTUNITY)) {
+            return "a situation that would reveal whether " + key.substring(OPPORTUNITY.length());
+        }
+        return key.startsWith(STRIKE) && key.endsWith(THAT_COUNTS)
+                ? "the fault %s, in effect while clients were active"
+                        .formatted(
+                                key.substring(STRIKE.length(), key.length() - THAT_COUNTS.length()))
+                : key;
+    }
+
     static Reach of(Space space, GuidedPlans search) {
         Set<Feature> seen = search.behaviours();
         Set<String> kinds =
@@ -59,8 +74,7 @@ public record Reach(
                 .forEach(what -> expected.put(what, seen.contains(Feature.Kind.REACHED.of(what))));
         for (RequestedFault entry : space.requested()) {
             expected.put(
-                    "a strike of %s that the system felt and the clients observed"
-                            .formatted(entry.name()),
+                    STRIKE + entry.name() + THAT_COUNTS,
                     space.base().faults().stream()
                             .filter(fault -> entry.includes(fault.kind(), fault.variant()))
                             .anyMatch(search::hasCounted));

@@ -85,7 +85,7 @@ public record SearchBounds(
                         .toList();
         if (!unreached.isEmpty()) {
             sentences.add(
-                    "No episode reached: " + Descriptions.firstOf(unreached, MAX_UNREACHED, "; "));
+                    "No request reached: " + Descriptions.firstOf(unreached, MAX_UNREACHED, "; "));
         }
         if (untried() > 0) {
             Map<String, Long> byFault =

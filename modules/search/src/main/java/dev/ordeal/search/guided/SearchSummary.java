@@ -215,6 +215,7 @@ public record SearchSummary(
         return reach.expected().entrySet().stream()
                 .filter(what -> !what.getValue())
                 .findFirst()
-                .map(what -> "expected, but not seen in any try: " + what.getKey());
+                .map(what ->
+                        "expected, but not seen in any try: " + Reach.describeGoal(what.getKey()));
     }
 }

@@ -240,7 +240,7 @@ final class SearchTriage {
                 throws InterruptedException {
             long cpuSeconds = cpuSeconds();
             listener.note(
-                    "try %s, after %s s of CPU: found, shrinking and repeating it: %s"
+                    "try %s, after %s s of CPU: found a violation, and now shrinks and repeats it: %s"
                             .formatted(index, cpuSeconds, what));
             Triaged found =
                     triage().suspecting(suspects)

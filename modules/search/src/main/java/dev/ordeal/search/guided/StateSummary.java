@@ -49,7 +49,7 @@ public record StateSummary(
             sizes.add("not " + String.join(" or ", refusedSizes) + ", which failed without faults");
         }
         if (!sizes.isEmpty()) {
-            lines.add("Sizes: " + String.join("; ", sizes));
+            lines.add("Data sizes tested: " + String.join("; ", sizes));
         }
         return lines;
     }

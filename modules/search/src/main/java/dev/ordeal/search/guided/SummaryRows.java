@@ -3,6 +3,7 @@ package dev.ordeal.search.guided;
 import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.results.report.text.BriefLines;
+import dev.ordeal.search.coverage.Activity;
 import dev.ordeal.search.experiment.Account;
 import dev.ordeal.search.experiment.Account.Topic;
 import dev.ordeal.search.experiment.ListedExperiment;
@@ -31,6 +32,13 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
     private static final List<Kind> KINDS =
             List.of(Kind.UPGRADE, Kind.RACE, Kind.RETRY, Kind.COMPARED_FAULT, Kind.FAULT);
 
+    private static final Map<String, String> FAULT_MEANINGS =
+            Map.of(
+                    "swizzle", " (links cut one by one)",
+                    "hold", " (a delayed message)",
+                    "starve", " (a stalled thread)",
+                    "fail", " (a disk error)");
+
     List<String> lines() {
         List<String> lines = new ArrayList<>();
         SearchBounds bounds = summary.bounds();
@@ -44,10 +52,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
             describePending(account).ifPresent(lines::add);
         } else {
             if (!account.equals(Account.EMPTY)) {
-                lines.add(
-                        "Crowds: "
-                                + account.crowds()
-                                + (account.crowds() == 1 ? " try" : " tries"));
+                lines.add("Tries with many concurrent requests: " + account.crowds());
             }
             lines.add(
                     "Combinations of service, event and fault: %s of %s tried"
@@ -55,12 +60,12 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                                             bounds.grid().size() - bounds.untried(),
                                             bounds.grid().size())
                             + (account.unlisted().contains(Kind.FAULT)
-                                    ? "; the survey will add more"
+                                    ? "; the search is still listing more"
                                     : ""));
         }
         lines.add(describeFaults());
         notTried().ifPresent(lines::add);
-        names("Faults that were off: ", bounds.faultsOff()).ifPresent(lines::add);
+        names("Faults that were off: ", explain(bounds.faultsOff())).ifPresent(lines::add);
         lines.addAll(bounds.state().lines());
         if (!bounds.busiestThread().isEmpty()) {
             lines.add(bounds.busiestThread());
@@ -98,15 +103,15 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
         }
         String progress = progress(bounds);
         if (!progress.isEmpty()) {
-            lines.add("Planned experiments done: " + progress);
+            lines.add("Tested so far: " + progress);
         }
         listHidden().forEach(lines::add);
-        lines.addSome(listUnconfirmed(), 2, "unconfirmed finding");
+        lines.addSome(listUnconfirmed(), 2, "unconfirmed finding%s");
         if (!summary.discoveries().isEmpty()) {
             return;
         }
-        lines.addSome(List.of(describeFaults()), 1, "list of faults");
-        lines.addSome(notTried().stream().toList(), 2, "list of what was not tried");
+        lines.addSome(List.of(describeFaults()), 2, "list%s of the injected faults");
+        lines.addSome(notTried().stream().toList(), 2, "list%s of what was not tried");
         lines.addSome(
                 Stream.concat(
                                 summary.account().findBound().stream(),
@@ -114,17 +119,20 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                         .map(Bound::toLine)
                         .toList(),
                 2,
-                "bound");
-        lines.count(bounds.faultsOff().size(), "disabled fault");
-        lines.count(Collections.frequency(summary.milestones().values(), false), "unreached goal");
+                BriefLines.BOUNDS);
+        lines.count(bounds.faultsOff().size(), "kind%s of fault left off");
+        lines.count(
+                Collections.frequency(summary.milestones().values(), false),
+                "situation%s never reached");
         if (serial != null) {
-            lines.count(serial.noise().size(), "ignored field");
-            lines.count(serial.notes().size(), "note");
+            lines.count(serial.noise().size(), "field%s left out of the comparison");
+            lines.count(serial.notes().size(), BriefLines.NOTES);
         }
     }
 
     private String describeFaults() {
-        return "Faults: " + (faults(true).isEmpty() ? "none" : String.join(", ", faults(true)));
+        return "Faults: "
+                + (faults(true).isEmpty() ? "none" : String.join(", ", explain(faults(true))));
     }
 
     private List<String> listUnconfirmed() {
@@ -140,22 +148,24 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                 .toList();
     }
 
-    /// `races 12/40, first pass 31/164, about 5m left`; empty if the search has no experiments.
+    /// `12 of 40 races, 31 of 164 planned faults; the rest needs about 5m`; empty if the search has no experiments.
     static String progress(SearchBounds bounds) {
         List<String> parts = new ArrayList<>();
         for (Kind kind : KINDS) {
             List<ListedExperiment> experiments = bounds.account().of(kind);
             if (!experiments.isEmpty()) {
                 parts.add(
-                        "%s %s/%s"
+                        "%s of %s %s"
                                 .formatted(
-                                        heading(kind).toLowerCase(Locale.ROOT),
                                         count(experiments, ListedExperiment::hasResult),
-                                        experiments.size()));
+                                        experiments.size(),
+                                        heading(kind).toLowerCase(Locale.ROOT)));
             }
         }
-        timeLeft(bounds).ifPresent(time -> parts.add("about " + time + " left"));
-        return String.join(", ", parts);
+        return parts.isEmpty()
+                ? ""
+                : String.join(", ", parts)
+                        + timeLeft(bounds).map("; the rest needs about "::concat).orElse("");
     }
 
     static String heading(Kind kind) {
@@ -163,9 +173,9 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
             case UPGRADE -> "Compared upgrades";
             case RACE -> "Races";
             case RETRY -> "Retries";
-            case COMPARED_FAULT -> "Compared faults";
-            case FAULT -> "First pass";
-            case FURTHER_FAULT -> "Later passes";
+            case COMPARED_FAULT -> "Faults within requests";
+            case FAULT -> "Planned faults";
+            case FURTHER_FAULT -> "Further faults";
         };
     }
 
@@ -173,7 +183,9 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
         List<ListedExperiment> experiments = account.of(kind);
         boolean isUnlisted = account.unlisted().contains(kind);
         if (experiments.isEmpty()) {
-            return Optional.of(heading(kind) + ": not surveyed yet").filter(row -> isUnlisted);
+            return Optional.of(
+                            heading(kind) + ": none yet, because the search is still listing them")
+                    .filter(row -> isUnlisted);
         }
         List<String> parts = new ArrayList<>();
         for (State state :
@@ -193,7 +205,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                         experiments,
                         experiment -> experiment.state() == State.PASSED && experiment.runs() == 0);
         return Optional.of(
-                "%s: %s of %s done (experiments: %s)%s%s"
+                "%s: %s of %s done (%s)%s%s"
                         .formatted(
                                 heading(kind),
                                 count(experiments, ListedExperiment::hasResult),
@@ -203,19 +215,35 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                                         ? "; %s passed in earlier searches of this build"
                                                 .formatted(inherited)
                                         : "",
-                                isUnlisted ? "; a survey will add more" : ""));
+                                isUnlisted ? "; the search is still listing more" : ""));
     }
 
-    /// `Left in the first pass: 6 for faults, 12 for an election`; empty if none of its experiments is pending.
+    /// `Planned faults that are left: 6 at any time, 12 during an election`; empty if none of its experiments is pending.
     private static Optional<String> describePending(Account account) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         account.of(Kind.FAULT).stream()
                 .filter(experiment -> experiment.state() == State.PENDING)
                 .forEach(experiment -> counts.merge(experiment.subject(), 1, Integer::sum));
         return counts.entrySet().stream()
-                .map(count -> count.getValue() + " for " + count.getKey())
+                .map(count -> count.getValue() + " " + describeMoment(count.getKey()))
                 .reduce((earlier, later) -> earlier + ", " + later)
-                .map("Left in the first pass: "::concat);
+                .map("Planned faults that are left: "::concat);
+    }
+
+    /// Says when the faults of an experiment with this subject strike.
+    private static String describeMoment(String subject) {
+        return Stream.of(Activity.values())
+                .filter(activity -> activity.words().equals(subject))
+                .findFirst()
+                .map(activity -> "during " + activity.describe())
+                .orElse("at any time");
+    }
+
+    /// Explains the names of faults that Jepsen does not have.
+    private static List<String> explain(List<String> faults) {
+        return faults.stream()
+                .map(fault -> fault + FAULT_MEANINGS.getOrDefault(fault, ""))
+                .toList();
     }
 
     static String words(Kind kind, State state) {
@@ -249,7 +277,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
         List<String> parts =
                 Stream.of(
                                 names("the checks ", account.unevaluatedChecks()),
-                                names("the faults ", faults(false)),
+                                names("the faults ", explain(faults(false))),
                                 names("races of ", untriedOperations(Kind.RACE)),
                                 names("retries of ", untriedOperations(Kind.RETRY)),
                                 names(

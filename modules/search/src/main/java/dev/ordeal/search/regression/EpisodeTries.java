@@ -269,7 +269,7 @@ final class EpisodeTries implements RetestPlans {
         String words =
                 (finished == 0
                                 ? ""
-                                : ", with %s of its episode"
+                                : ", with %s of the failing request"
                                         .formatted(Plural.plain(reached, "variant")))
                         + (isCallGone
                                 ? " at today's calls, because %s no longer comes"
@@ -293,13 +293,13 @@ final class EpisodeTries implements RetestPlans {
             return new Extent(
                     words,
                     Optional.of(
-                            "time ran out with %s of the episode left: give it a longer budget"
+                            "time ran out with %s of the failing request left: give it a longer budget"
                                     .formatted(Plural.plain(waiting + open.size(), "variant"))));
         }
         return new Extent(
                 words,
                 Optional.of(
-                                "only %s of %s variants of the episode got their fault in a try that tested the check"
+                                "only %s of %s variants of the failing request got their fault in a try that tested the check"
                                         .formatted(reached, finished))
                         .filter(why -> reached < Math.min(MIN_REACHED, Math.ceilDiv(finished, 2))));
     }

@@ -421,7 +421,7 @@ final class RequestSurvey {
             return Optional.of("its references did not run: " + first.problem());
         } else if (!isTraced(one.sample)) {
             return Optional.of(
-                    "the survey had too many events to keep the calls of %s: search fewer operations at a time, with  without  under serial"
+                    "the first run had too many events to keep the calls of %s: search fewer operations at a time, with  without  under serial"
                             .formatted(request.name()));
         } else if (isSeen(one)) {
             return Optional.of(

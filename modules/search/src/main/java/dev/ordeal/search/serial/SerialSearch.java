@@ -472,7 +472,7 @@ public final class SerialSearch {
         if (slowsDown) {
             list.remark(
                     Topic.NOTE,
-                    "after an HTTP 429, the serial check waited a minute in each episode");
+                    "after an HTTP 429, the serial check waited a minute in each experiment");
         }
         return slowsDown;
     }

@@ -53,7 +53,7 @@ public record SerialSummary(
                         .map(pair -> new Gap(pair.subject(), pair.reason()))
                         .toList(),
                 account.unlisted().contains(Kind.RACE)
-                        ? List.of("all, since no request was surveyed")
+                        ? List.of("all, since the requests were not listed yet")
                         : names(account, State.PENDING),
                 account.remarksOn(Account.Topic.NOISE).stream().sorted().toList(),
                 Stream.concat(
@@ -90,7 +90,7 @@ public record SerialSummary(
         return Stream.of(passed, violated, suspected, notCompared, notReached)
                         .allMatch(List::isEmpty)
                 ? "Serial check: no operation changes anything, so nothing was compared"
-                : "Serial check of races and retries: %s (of %s)"
+                : "Serial check (serializability of requests): %s (of %s)"
                         .formatted(
                                 counts(),
                                 Plural.plain(

@@ -267,7 +267,7 @@ final class PassesTest {
         assertThat(turns).map(turn -> turn.experiments().getFirst().id()).containsAll(ids(turns));
         assertThat(list.account().findBound().orElseThrow().toLine())
                 .startsWith("Bound (not-comparable): " + statesOfFirstPass(passes).size() + " of ")
-                .endsWith("its episode did not reach the event");
+                .endsWith("its request did not reach the point of the fault");
     }
 
     @Test

@@ -213,7 +213,7 @@ final class FirstPassTest {
 
         assertThat(search.account().remarksOn(Account.Topic.LEFT_OUT))
                 .containsExactly(
-                        "faults during a truncation, because no survey has shown its steps");
+                        "faults during a log truncation, because no run has shown its system calls");
     }
 
     @Test
@@ -272,6 +272,6 @@ final class FirstPassTest {
                 .isNotEmpty()
                 .allMatch(plan -> plan.spec().time().equals(spec.time()));
         assertThat(search.account().remarksOn(Account.Topic.LEFT_OUT))
-                .containsExactly("the experiments of the first pass that need a longer --time");
+                .containsExactly("the planned faults that need a longer --time");
     }
 }

@@ -194,7 +194,7 @@ record DiskFaults(
         if (!expectEffect) {
             probed.removeAll(failing);
             if (probed.isEmpty()) {
-                return new ProbeResult(true, "another strike still has the same effect");
+                return new ProbeResult(true, "another fault still has the same effect");
             }
         }
         Map<NodeId, Optional<String>> failures =

@@ -656,7 +656,7 @@ public final class Strikes {
         // Each strike undoes its own steps, even if the next strike of that fault is already
         // waiting.
         return holders.containsKey(injection) && (simulated || !injection.hasSteps())
-                ? completedFuture(new ProbeResult(true, "another strike still has the same effect"))
+                ? completedFuture(new ProbeResult(true, "another fault still has the same effect"))
                 : cluster.probe(injection, false);
     }
 

@@ -214,7 +214,9 @@ public record Cause(
     }
 
     private static String leadOfEpisode(List<Timeline.Strike> strikes) {
-        return strikes.isEmpty() ? "Its episode had no fault." : "Its episode had 1 fault:";
+        return strikes.isEmpty()
+                ? "No fault was injected during the failing request."
+                : "1 fault was injected during the failing request:";
     }
 
     private static String leadOfDamage(int inForce, int all) {

@@ -69,8 +69,8 @@ final class BannerRemarks {
             case INCIDENT -> "⚠ <b>Incident</b> at %s: %s".formatted(times, what);
             case OVERLOAD -> "⚠ <b>Overload</b>: " + what;
             case UNCONFIRMED_HEAL ->
-                    "⚠ <b>No probe confirmed the heal</b> of %s, lifted at %s"
-                            .formatted(Plural.of(ofKind.size(), "strike"), times);
+                    "⚠ <b>Ordeal could not confirm the heal</b> of %s, lifted at %s"
+                            .formatted(Plural.of(ofKind.size(), "fault"), times);
         };
     }
 

@@ -4,6 +4,7 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.KeyResult;
 import dev.ordeal.checker.events.VersionChange;
+import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.Inevitability;
 import dev.ordeal.results.record.RunFacts;
@@ -101,6 +102,7 @@ final class ReportSections {
                                             .map(facts ->
                                                     spec(
                                                             facts,
+                                                            run.history(),
                                                             run.data().commandForProcesses()))));
 
     private ReportSections() {}
@@ -264,9 +266,10 @@ final class ReportSections {
     }
 
     /// The specification of the run, and the command that repeats it.
-    private static Map<String, Object> spec(RunFacts run, Optional<String> forProcesses) {
+    private static Map<String, Object> spec(
+            RunFacts run, History history, Optional<String> forProcesses) {
         Map<String, String> facts = new LinkedHashMap<>();
-        facts.put("Workload", run.workload() + ", " + Plural.of(run.keys(), "key"));
+        facts.put("Workload", run.workload() + ", " + describeKeys(run.keys(), history));
         String cluster =
                 Plural.of(run.nodes(), "node") + " (" + RunFacts.clusterWord(run.cluster()) + ")";
         facts.put("Cluster", cluster + (run.fsync() ? "" : ", without syncing to disk"));
@@ -293,6 +296,15 @@ final class ReportSections {
                 "%s, %s, %s MiB of heap, Java %s"
                         .formatted(system, processors, here.maxMemory() >> 20, java));
         return new TreeMap<>(Map.of("command", run.command(), "facts", facts));
+    }
+
+    /// Relates the option `--keys` to the keys of the history, which the evidence and the checks count.
+    private static String describeKeys(int atOneTime, History history) {
+        long inAll = history.keyIds().count();
+        return inAll <= atOneTime
+                ? Plural.of(atOneTime, "key")
+                : "%s in all: the load uses %s at a time, and the others are earlier keys of the load or Ordeal's own"
+                        .formatted(Plural.of(inAll, "key"), atOneTime);
     }
 
     private static String rate(double rate) {

@@ -73,7 +73,7 @@ final class RunLength {
                 .filter(reason -> !reason.isEmpty())
                 .map(reason ->
                         reason.equals(NemesisEvent.LoadEnded.LATE)
-                                ? ", because Ordeal waits for its probes and for the cluster, and repeats faults that have tested too little"
+                                ? ", because Ordeal waits for its own test requests and for the cluster, and repeats faults that have tested too little"
                                 : " (" + reason + ")")
                 .findFirst()
                 .orElse("");

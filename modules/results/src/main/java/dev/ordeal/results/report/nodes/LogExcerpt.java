@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 /// The log lines, node events and messages that led to a violation, in the order of time, between its operations and
 /// faults. [ExcerptChoice] selects them.
 public record LogExcerpt(List<Row> rows) {
-    public static final String HEADING = "The lines that led there";
+    public static final String HEADING = "Log lines and messages before it";
 
     private static final int MAX_BRIEF_TEXT = 200;
 

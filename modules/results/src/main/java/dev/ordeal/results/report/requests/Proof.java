@@ -207,7 +207,7 @@ public final class Proof {
                                                 made.failed(),
                                                 made.failed() + made.passed()))
                         .collect(Collectors.joining("; "));
-        return "Tested by repeating the episode. It failed: %s.%s"
+        return "Tested by repeating the request. It failed: %s.%s"
                 .formatted(
                         counts,
                         tested.unfinished().isEmpty()

@@ -44,7 +44,7 @@ public record StrikeReport(List<Reach.JudgedStrike> strikes) {
                 .limit(MAX_REASONS)
                 .forEach(reason ->
                         remarks.add(
-                                "%s of them did not count: %s"
+                                "%s of them tested nothing: %s"
                                         .formatted(
                                                 reason.getValue(),
                                                 Printable.line(reason.getKey()))));
@@ -52,7 +52,7 @@ public record StrikeReport(List<Reach.JudgedStrike> strikes) {
                 .anyMatch(judged ->
                         judged.strike().impact().traffic() == StrikeImpact.Traffic.UNKNOWN)) {
             remarks.add(
-                    "Ordeal could not see the nodes' own traffic, so only its probes show that links were hit");
+                    "Ordeal could not see the nodes' own traffic, so only its own test connections show that links were hit");
         }
         return remarks;
     }

@@ -3,7 +3,6 @@ package dev.ordeal.results.report.text;
 import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.checker.history.Printable;
-import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.report.words.Descriptions;
 import java.util.ArrayList;
@@ -15,6 +14,12 @@ import java.util.Map;
 /// does not fit is counted in a last line, so that nothing vanishes unnoticed.
 public final class BriefLines {
     public static final int WIDTH = 120;
+
+    /// The nouns that several commands [count][#count].
+    public static final String BOUNDS = "more bound%s on the verdict";
+
+    public static final String EXCUSES = "excused failure%s (expected, and no bug)";
+    public static final String NOTES = "note%s";
 
     private static final String CONTINUATION = "    ";
 
@@ -35,7 +40,7 @@ public final class BriefLines {
     /// Adds as many sentences as fit into `maxLines` and into the room that is left, and counts the others. Only the first one may be
     /// cut.
     ///
-    /// @param noun what one of them is called in the count
+    /// @param noun as for [#count]
     public void addSome(List<String> sentences, int maxLines, String noun) {
         int linesLeft = Math.min(maxLines, room - lines.size());
         int shown = 0;
@@ -52,6 +57,8 @@ public final class BriefLines {
     }
 
     /// Counts things that only the report shows.
+    ///
+    /// @param noun what they are called, with `%s` where the plural has an s
     public void count(int number, String noun) {
         if (number > 0) {
             omittedByNoun.merge(noun, number, Integer::sum);
@@ -64,10 +71,15 @@ public final class BriefLines {
             all.addAll(
                     wrap(
                             omittedByNoun.entrySet().stream()
-                                    .map(omitted -> Plural.of(omitted.getValue(), omitted.getKey()))
+                                    .map(omitted ->
+                                            formatCount(omitted.getValue(), omitted.getKey()))
                                     .collect(joining(", ", "Only in the report: ", ""))));
         }
         return all;
+    }
+
+    private static String formatCount(int number, String noun) {
+        return Descriptions.count(number) + " " + noun.replace("%s", number == 1 ? "" : "s");
     }
 
     /// Breaks a sentence at spaces. It is masked first, because a secret is not recognized across lines.

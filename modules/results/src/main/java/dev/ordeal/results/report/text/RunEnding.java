@@ -41,16 +41,16 @@ public final class RunEnding {
         BriefLines lines = new BriefLines(MAX_LINES);
         lines.add(describeLoad(run));
         List<String> doubts = listFurtherDoubts(judgement);
-        lines.addSome(doubts, MAX_LIMIT_LINES, "more doubt");
+        lines.addSome(doubts, MAX_LIMIT_LINES, "more reason%s for the verdict");
         List<String> limits = Findings.listLimits(judgement);
         boolean needsRoom = !limits.isEmpty() || !doubts.isEmpty();
         addMistakes(
                 lines, MistakeTable.of(judgement), needsRoom ? MAX_LIMIT_LINES : MAX_MISTAKE_LINES);
-        lines.addSome(limits, MAX_LIMIT_LINES, "bound");
+        lines.addSome(limits, MAX_LIMIT_LINES, BriefLines.BOUNDS);
         addNotes(lines, run, remarks);
         lines.count(
                 (int) Findings.promises(judgement).filter(Finding::isNotExercised).count(),
-                "unexercised check");
+                "check%s with nothing to compare");
         return lines.toList().stream().map(line -> line + "\n").collect(joining());
     }
 
@@ -66,7 +66,10 @@ public final class RunEnding {
                                 table.countTested(),
                                 table.rows().size(),
                                 untested.isEmpty() ? "" : ". Not tested:"));
-        lines.addSome(untested.stream().map("  "::concat).toList(), maxLines, "more untested case");
+        lines.addSome(
+                untested.stream().map("  "::concat).toList(),
+                maxLines,
+                "more way%s to test the others");
     }
 
     /// Formats faults that took effect, as in `8 faults (5 partition, 2 kill, 1 pause)`.
@@ -130,8 +133,9 @@ public final class RunEnding {
         if (judgement.verdict() instanceof Verdict.Undecided) {
             shown.addAll(UncheckedErrors.in(judgement));
         }
-        lines.addSome(shown.stream().map("Note: "::concat).toList(), MAX_LIMIT_LINES, "note");
-        lines.count(excuses.size(), ExcuseQuotes.NOUN);
-        lines.count(advice.size(), "note");
+        lines.addSome(
+                shown.stream().map("Note: "::concat).toList(), MAX_LIMIT_LINES, BriefLines.NOTES);
+        lines.count(excuses.size(), BriefLines.EXCUSES);
+        lines.count(advice.size(), BriefLines.NOTES);
     }
 }

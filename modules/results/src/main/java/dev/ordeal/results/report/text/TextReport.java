@@ -429,7 +429,7 @@ public final class TextReport {
         }
         FaultCounts counts = FaultCounts.of(history);
         String effective = counts.effective() + " of " + counts.planned();
-        line("\nFaults: " + effective + " strikes took effect");
+        line("\nFaults: " + effective + " took effect");
         counts.kinds().forEach(kind -> line("  " + kind.sentence()));
         StrikeReport.of(history).remarks().forEach(remark -> line("  " + remark));
         // A valid run has nothing to explain, and the page has each fault.

@@ -176,7 +176,7 @@ public final class TimingTable {
             add(failure.atNanos(), ACROSS, failure.words());
         }
         for (Timeline.Strike strike : timeline.strikes()) {
-            String name = "strike " + strike.id() + ", " + strike.fault();
+            String name = strike.label() + ", " + strike.fault();
             String where = strike.where().isEmpty() ? "" : ": " + strike.where();
             if (strike.skipped() != null) {
                 add(strike.fromNanos(), ACROSS, name + ": skipped, " + strike.skipped());

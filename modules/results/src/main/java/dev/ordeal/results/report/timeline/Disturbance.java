@@ -68,7 +68,7 @@ public record Disturbance(
                 Kind.UNCONFIRMED_HEAL,
                 Math.min(strike.toNanos(), probe.timeNanos()),
                 probe.timeNanos(),
-                "no probe confirmed that strike %s, %s, had healed"
+                "Ordeal could not confirm that fault %s, %s, had healed"
                                 .formatted(strike.id(), strike.fault())
                         + (probe.evidence().isEmpty() ? "" : ": " + probe.evidence()));
     }

@@ -41,6 +41,7 @@ public record Timeline(
     /// With more links than this, they are not named individually.
     private static final int MAX_LINKS = 4;
 
+    private static final String ADDED = " (added by Ordeal)";
     private static final int MAX_PROBES = 8;
 
     /// What the record says about the end of a strike.
@@ -146,19 +147,31 @@ public record Timeline(
             return effects.hasOnly(StrikeEffect.HOLDS_MESSAGE, StrikeEffect.STALLS_THREAD);
         }
 
+        /// Its number on the pages, such as `3`. The ids of the strikes that Ordeal adds begin above 1,000; they are shown as `+4`.
+        @JsonProperty
+        public String mark() {
+            return fault.endsWith(ADDED) ? "+" + id % 1_000 : String.valueOf(id);
+        }
+
+        /// Its name in sentences, such as `fault 3` or `extra fault 4`.
+        @JsonProperty
+        public String label() {
+            return fault.endsWith(ADDED) ? "extra fault " + id % 1_000 : "fault " + id;
+        }
+
         public String begins() {
-            return "strike %s, %s%s".formatted(id, fault, where.isEmpty() ? "" : ": " + where);
+            return "%s, %s%s".formatted(label(), fault, where.isEmpty() ? "" : ": " + where);
         }
 
         public String ends() {
-            return "strike %s, %s, %s".formatted(id, fault, ending());
+            return "%s, %s, %s".formatted(label(), fault, ending());
         }
 
         @JsonProperty
         public String ending() {
             return switch (heal) {
                 case HEALED -> "is healed";
-                case UNCONFIRMED -> "is lifted, but no probe confirms that it has healed";
+                case UNCONFIRMED -> "is lifted, but Ordeal could not confirm that it has healed";
                 case NOT_LIFTED -> "is still in force when the record ends";
             };
         }
@@ -171,7 +184,9 @@ public record Timeline(
         @JsonProperty
         public String effect() {
             String probed =
-                    effective == null ? "not probed" : effective ? "took effect" : "no effect";
+                    effective == null
+                            ? "effect not measured"
+                            : effective ? "took effect" : "no effect";
             return skipped == null ? probed : "skipped";
         }
     }
@@ -370,7 +385,7 @@ public record Timeline(
         }
         return new Strike(
                 fault.id(),
-                fault.isForProbe() ? fault.fault() + " (added for a probe)" : fault.fault(),
+                fault.isForProbe() ? fault.fault() + ADDED : fault.fault(),
                 fault.kind(),
                 fault.variant(),
                 effects,

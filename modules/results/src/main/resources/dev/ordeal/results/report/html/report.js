@@ -133,7 +133,7 @@ const page = (() => {
       ["Length", span(run.endNanos), null],
     ];
     if (run.strikes.length) {
-      tiles.push(["Faults that took effect", t.effective + " of " + t.strikes, t.forProbes ? `(${t.forProbes} for probes)` : null]);
+      tiles.push(["Faults that took effect", t.effective + " of " + t.strikes, t.forProbes ? `(${t.forProbes} added by Ordeal)` : null]);
     }
     if (t.p50Nanos !== null) tiles.push(["Latency p50 · p99 (ok)", span(t.p50Nanos) + " · " + span(t.p99Nanos), null]);
     function share(n) { return t.operations && n ? (100 * n / t.operations).toFixed(n === t.operations ? 0 : 1) + " %" : null; }
@@ -264,8 +264,8 @@ const page = (() => {
     return s.fault + (s.where ? " (" + s.where + ")" : "") + ": " + s.effect;
   }
   function strikeTip(s) {
-    return [`strike ${s.id}, ${s.fault}`, s.where, s.skipped ? "skipped: " + s.skipped : `from ${at(s.from)} to ${at(s.to)} (${span(s.to - s.from)}), and ${s.ending}`,
-      s.effective === true ? "took effect, as probed" : s.effective === false ? "had no effect when probed" : "its effect was not probed", ...s.evidence.slice(0, 3)];
+    return [`${s.label}, ${s.fault}`, s.where, s.skipped ? "skipped: " + s.skipped : `from ${at(s.from)} to ${at(s.to)} (${span(s.to - s.from)}), and ${s.ending}`,
+      s.effective === true ? "its effect was confirmed" : s.effective === false ? "Ordeal measured no effect" : "its effect was not measured", ...s.evidence.slice(0, 3)];
   }
   const LABEL_CHARACTER_WIDTH = 7.5, LABEL_WIDTH = "✕ evidence 10 and 15 more".length * LABEL_CHARACTER_WIDTH;
   function violations(target, x, height) {

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("landing")
 final class HtmlReportTest {
     /// The scripts of a page apart from those of its sections.
-    private static final int SHARED_SCRIPTS = 10;
+    private static final int SHARED_SCRIPTS = 11;
 
     @TempDir Path results;
 

@@ -32,7 +32,7 @@ final class RunLengthTest {
         assertThat(Files.readString(run.directory.report()))
                 .contains(
                         "faults, 35.1 s (5 s planned)</p>",
-                        "<li>The run took 35.1 s, not 5 s: the load went on for another 20.0 s, because Ordeal waits for its probes",
+                        "<li>The run took 35.1 s, not 5 s: the load went on for another 20.0 s, because Ordeal waits for its own test requests",
                         "; the recovery and the final reads took 10.0 s.</li>");
     }
 }

@@ -62,7 +62,7 @@ public final class MessageDiagramTest {
                                      clients   n1   n2   n3
                            0.0010 s  ── #0 begins at n2: write x = v1
                            0.0035 s  ── #0 ends: ok
-                           0.5000 s  ── strike 1, partition leader: n1 | n2 n3
+                           0.5000 s  ── fault 1, partition leader: n1 | n2 n3
                            0.9000 s  ── #1 begins at n2: write x = v2
                            0.9001 s  o──────────────>    │  clients→n2: set x v2
                            0.9010 s  │         ✕────o    │  n2→n1 [held by a cut until 1.5003 s]: copy x v2

@@ -103,7 +103,7 @@ public final class StoryTest {
                         "    0.000 s  n1 leads term 1",
                         "    0.001 s  #0, process 1 at n2: write x = v1 (ok at 0.004 s)",
                         "    0.003 s  n1 recorded at index 2 in term 1: noop",
-                        "    0.500 s  strike 1, partition leader: n1 | n2 n3",
+                        "    0.500 s  fault 1, partition leader: n1 | n2 n3",
                         "    0.800 s  n2 leads term 2",
                         "    0.900 s  #1, process 1 at n2: write x = v2 (ok at 0.904 s)",
                         "    0.903 s  n2 recorded at index 2 in term 2: write x = v2",
@@ -272,7 +272,7 @@ public final class StoryTest {
                 HtmlReport.of(
                         facts("local-read"), TinyRun.history(folder), nodes(), TinyRun.judgement());
         assertThat(page).contains("<h2>What led up to it</h2>");
-        assertThat(page).contains("\n    0.500 s  strike 1, partition leader: n1 | n2 n3\n");
+        assertThat(page).contains("\n    0.500 s  fault 1, partition leader: n1 | n2 n3\n");
     }
 
     @Test

@@ -12,10 +12,10 @@ final class BriefLinesTest {
 
     @Test
     void countsWhatDoesNotFit() {
-        lines.addSome(List.of("first", "second", "third"), 2, "bound");
-        lines.addSome(List.of("fourth", "fifth", "sixth"), 2, "note");
-        lines.count(1, "bound");
-        lines.count(0, "warning");
+        lines.addSome(List.of("first", "second", "third"), 2, "bound%s");
+        lines.addSome(List.of("fourth", "fifth", "sixth"), 2, "note%s");
+        lines.count(1, "bound%s");
+        lines.count(0, "warning%s");
 
         assertThat(lines.toList())
                 .containsExactly(
@@ -34,7 +34,7 @@ final class BriefLinesTest {
 
     @Test
     void marksTheSentenceThatItCuts() {
-        lines.addSome(List.of(LONG, "second"), 1, "bound");
+        lines.addSome(List.of(LONG, "second"), 1, "bound%s");
 
         assertThat(lines.toList()).hasSize(2).endsWith("Only in the report: 1 bound");
         assertThat(lines.toList().getFirst())

@@ -51,7 +51,7 @@ final class TextReportTest {
                         Undecided
                           commit: n3 left no record: its disk was lost
 
-                        Faults: 1 of 2 strikes took effect
+                        Faults: 1 of 2 took effect
                           partition: 1 of 1 effective
                           pause: 0 of 1 effective, 1 skipped (no leader was known)
                           0.500 s  for 1.00 s  partition leader  n1 | n2 n3  took effect  n1 cannot reach n2: ping unanswered for 300 ms

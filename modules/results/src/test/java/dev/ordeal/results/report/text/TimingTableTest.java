@@ -142,19 +142,19 @@ final class TimingTableTest {
                             0.304  LEADER t1
                             0.306                      follower t1 of n1   follower t1 of n1
                             0.400  ── phase load
-                            0.500  ── strike 1, partition one: n3 | n1 n2 (took effect)
+                            0.500  ── fault 1, partition one: n3 | n1 n2 (took effect)
                             0.780                                          pre-candidate t1
-                            1.200  ── strike 1, partition one: healed
+                            1.200  ── fault 1, partition one: healed
                             1.230                                          follower t1 of n1
-                            1.500  ── strike 2, kill leader: n1 (took effect)
+                            1.500  ── fault 2, kill leader: n1 (took effect)
                                    KILLED
                             1.790                      votes n2 t2
                                                        candidate t2
                             1.793                      LEADER t2
-                            2.500  ── strike 2, kill leader: healed
+                            2.500  ── fault 2, kill leader: healed
                             2.600  life 2: t1, log 17
                             2.640  follower t2 of n2
-                            2.700  ── strike 3, pause leader: skipped, no node says that it leads
+                            2.700  ── fault 3, pause leader: skipped, no node says that it leads
                             2.950                      stopped
                         """);
     }
@@ -168,7 +168,7 @@ final class TimingTableTest {
 
                              time  n1             n2
                             1.400  (LEADER t1)    (follower t1)
-                            1.500  ── strike 2, kill leader: n1 (took effect)
+                            1.500  ── fault 2, kill leader: n1 (took effect)
                                    KILLED
                             1.790                 votes n2 t2
                                                   candidate t2
@@ -195,7 +195,7 @@ final class TimingTableTest {
                             0.306  n2  follower t1 of n1
                             0.306  n3  follower t1 of n1
                             0.400  ── phase load
-                            0.500  ── strike 1, partition one: n3 | n1 n2
+                            0.500  ── fault 1, partition one: n3 | n1 n2
                                    (took effect)
                         """);
     }
@@ -235,6 +235,6 @@ final class TimingTableTest {
         int strikes = Timeline.of(history).strikes().size();
         assertThat(IntStream.rangeClosed(1, strikes))
                 .isNotEmpty()
-                .allSatisfy(id -> assertThat(table).contains("strike " + id + ","));
+                .allSatisfy(id -> assertThat(table).contains("fault " + id + ","));
     }
 }

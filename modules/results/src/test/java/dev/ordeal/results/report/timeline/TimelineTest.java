@@ -43,7 +43,7 @@ final class TimelineTest {
     void aProbeAfterHealingDoesNotMakeAStrikeEffective() {
         String healed = TinyRun.HISTORY.replace("\"phase\":\"probe\"", "\"phase\":\"healed\"");
         Timeline timeline = Timeline.of(TinyRun.history(folder, healed));
-        assertThat(timeline.strikes().getFirst().effect()).isEqualTo("not probed");
+        assertThat(timeline.strikes().getFirst().effect()).isEqualTo("effect not measured");
     }
 
     @Test
@@ -154,13 +154,13 @@ final class TimelineTest {
         assertThat(timeline.strikes())
                 .extracting(Timeline.Strike::ends)
                 .containsExactly(
-                        "strike 1, kill all, is lifted, but no probe confirms that it has healed",
-                        "strike 2, pause one, is still in force when the record ends");
+                        "fault 1, kill all, is lifted, but Ordeal could not confirm that it has healed",
+                        "fault 2, pause one, is still in force when the record ends");
         assertThat(Disturbance.allIn(history, timeline))
                 .extracting(Disturbance::sentence)
                 .containsExactly(
                         "the engine is gone",
-                        "no probe confirmed that strike 1, kill all, had healed: n1 is silent");
+                        "Ordeal could not confirm that fault 1, kill all, had healed: n1 is silent");
     }
 
     @Test

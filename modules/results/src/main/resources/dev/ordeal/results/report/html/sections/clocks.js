@@ -1,6 +1,6 @@
 (body, offsets, { svg, color, widthOf, at, span, withTip, fresh, redraws, scale, violations, axis, timePanel }) => {
   const ROW = 56, TOP = 18, MAX_LABELS = 40, MILLISECOND = 1e6;
-  const stage = timePanel(body, [[null, "what each fault added: ahead above the line, behind below it, on a logarithmic scale; repeated jumps are drawn as a slope; dashed if no probe has confirmed it"]]);
+  const stage = timePanel(body, [[null, "what each fault added: ahead above the line, behind below it, on a logarithmic scale; repeated jumps are drawn as a slope; dashed if no reading of the clock has confirmed it"]]);
   const nodes = [...new Set(offsets.map((offset) => offset.node))].sort();
   const greatest = Math.max(1, ...offsets.map((offset) => Math.abs(offset.lastNanos)));
   // On a linear scale, a jump by minutes would flatten a freeze of a second to nothing.
@@ -32,7 +32,7 @@
         const shape = svg("g", {}, svg("path", { d: `M${left},${zero} V${y(offset.firstNanos)} L${right},${y(offset.lastNanos)} V${zero}`, fill: color("other"), "fill-opacity": offset.isConfirmed ? 0.25 : 0, "stroke-dasharray": offset.isConfirmed ? "none" : "4 3", stroke: color("other"), "stroke-width": 1.5 }));
         const label = labels.get(offset);
         if (label) shape.append(svg("text", { class: "small", x: label.right, y: zero + (isBehind ? -4 : 13), "text-anchor": "end" }, label.text));
-        plot.append(withTip(shape, [node + ": " + offset.sentence + (offset.isConfirmed ? "" : " (not confirmed by a probe)"), at(offset.fromNanos) + " to " + at(offset.toNanos)]));
+        plot.append(withTip(shape, [node + ": " + offset.sentence + (offset.isConfirmed ? "" : " (not confirmed by a reading of the clock)"), at(offset.fromNanos) + " to " + at(offset.toNanos)]));
       }
     });
     violations(plot, x, bottom);

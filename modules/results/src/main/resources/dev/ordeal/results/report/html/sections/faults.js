@@ -82,15 +82,15 @@
         const a = Math.max(x.left - 4, x(s.from)), b = Math.min(x.right + 4, x(s.to)), w = Math.max(3, b - a), top = y + row * 24, ink = color(kindOf(s.fault));
         const group = svg("g", zoomsTo(s), svg("rect", { x: a, y: top, width: w, height: 20, rx: 3, fill: s.effective === true ? ink : "transparent", "fill-opacity": 0.22, stroke: ink, "stroke-dasharray": s.effective === true ? null : "4 3" }));
         const sign = s.skipped ? "skipped" : s.effective === true ? "✓" : s.effective === false ? "no effect" : "?";
-        const variant = s.fault.slice(kind.length + 1), place = s.where ? " (" + s.where + ") " : " ", withoutPlace = `${s.id}: ${variant} ${sign}`;
+        const variant = s.fault.slice(kind.length + 1), place = s.where ? " (" + s.where + ") " : " ", withoutPlace = `${s.mark}: ${variant} ${sign}`;
         const words = [s.fault + place + sign, (variant + place + sign).trim(), withoutPlace];
         const fits = words.find((t) => widthOf(t, 12) + 10 < w);
         // A bar that is too short to name its nodes has the number of its strike, which the list below explains.
         if (fits) group.append(svg("text", { x: a + 6, y: top + 14, "font-size": 12 }, fits));
         if (!fits || fits === withoutPlace) unnamed.push(s);
-        if (!fits && a + w / 2 - widthOf(String(s.id), 10) / 2 > (labelEnds[row] ?? -Infinity)) {
-          group.append(svg("text", { x: a + w / 2, y: top + 14, "font-size": 10, "text-anchor": "middle" }, String(s.id)));
-          labelEnds[row] = a + w / 2 + widthOf(String(s.id), 10) / 2 + 2;
+        if (!fits && a + w / 2 - widthOf(s.mark, 10) / 2 > (labelEnds[row] ?? -Infinity)) {
+          group.append(svg("text", { x: a + w / 2, y: top + 14, "font-size": 10, "text-anchor": "middle" }, s.mark));
+          labelEnds[row] = a + w / 2 + widthOf(s.mark, 10) / 2 + 2;
         }
         body.append(withTip(group, strikeTip(s)));
       }
@@ -165,14 +165,14 @@
         stateBar(absence, absentPaint(), "muted", [absence.status], [node.name + ": " + absence.status, "It is no voter in the configuration of the newest leader."]);
       }
       node.spans.filter(leads).forEach((s) => drawState(node, s));
-      for (const pause of node.pauses) stateBar(pause, { fill: color("ink"), stroke: color("surface") }, "surface", ["paused", "‖"], [node.name + ": paused", "by strike " + pause.strike]);
+      for (const pause of node.pauses) stateBar(pause, { fill: color("ink"), stroke: color("surface") }, "surface", ["paused", "‖"], [node.name + ": paused", "by fault " + pause.strike]);
       node.spans.filter(isDown).forEach((s) => drawState(node, s));
       y += 23;
     }
     for (const d of page.incidents) {
       body.append(svg("rect", { x: x(d.from), y: 16, width: Math.max(1, x(d.to) - x(d.from)), height: y - 16, fill: color("undecided"), "fill-opacity": 0.2, "pointer-events": "none" }));
     }
-    strikeList.replaceChildren(...unnamed.sort((a, b) => a.from - b.from).slice(0, MAX_LISTED).map((s) => el("a", { href: page.linkToStrike(s) }, el("b", {}, String(s.id)), " " + s.fault + (s.where ? ` (${s.where})` : "") + (s.effective === true ? "" : ": " + s.effect))),
+    strikeList.replaceChildren(...unnamed.sort((a, b) => a.from - b.from).slice(0, MAX_LISTED).map((s) => el("a", { href: page.linkToStrike(s) }, el("b", {}, s.mark), " " + s.fault + (s.where ? ` (${s.where})` : "") + (s.effective === true ? "" : ": " + s.effect))),
       unnamed.length > MAX_LISTED ? `and ${page.count(unnamed.length - MAX_LISTED)} more: zoom in` : "");
     violations(body, x, y);
     picture.append(svg("defs", {}, svg("clipPath", { id: clipId }, svg("rect", { x: x.left, y: 0, width: x.right - x.left, height: y + 2 }))), labels, body);
