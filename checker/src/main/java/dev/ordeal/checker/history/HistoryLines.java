@@ -8,6 +8,7 @@ import dev.ordeal.checker.migration.HistoryMigration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -153,6 +154,9 @@ final class HistoryLines {
             builder.nemesis(NemesisCodec.read(time, f, details));
             return;
         }
+        if (type.equals("fail")) {
+            takeObservedMark(line);
+        }
         boolean isFinal = takeFinalMark(line);
         Responses responses = takeResponses(line, invokes);
         if (invokes && line.version >= 0) {
@@ -252,13 +256,40 @@ final class HistoryLines {
         line.result = Values.NONE;
     }
 
+    private static boolean isFinalMark(String field) {
+        return field.endsWith("?")
+                && FINAL_MARKS.contains(field.toLowerCase(Locale.ROOT).replace('_', '-'));
+    }
+
+    /// Reads `observed` on a failure, if it is a word such as `TRUE`. With any other value it is an ordinary field.
+    private static void takeObservedMark(Line line) {
+        if (line.others != null
+                && line.others.get("observed") instanceof String word
+                && Marks.read(word).isPresent()) {
+            line.observed = Marks.read(word).orElseThrow();
+            line.others.remove("observed");
+        }
+    }
+
+    /// Removes the marks of a final read from a line, and returns whether one was set. A mark that cannot be read is refused, because
+    /// the check of durability would be off without it.
     private static boolean takeFinalMark(Line line) {
         if (line.others == null) {
             return false;
         }
         boolean isFinal = false;
-        for (String mark : FINAL_MARKS) {
-            isFinal |= Boolean.TRUE.equals(line.others.remove(mark));
+        for (var fields = line.others.entrySet().iterator(); fields.hasNext(); ) {
+            var field = fields.next();
+            if (isFinalMark(field.getKey())) {
+                isFinal |=
+                        Marks.read(field.getValue())
+                                .orElseThrow(() ->
+                                        new HistoryFormatException(
+                                                "\"%s\" must be true or false, not %s"
+                                                        .formatted(
+                                                                field.getKey(), field.getValue())));
+                fields.remove();
+            }
         }
         if (line.others.isEmpty()) {
             line.others = null;

@@ -1,6 +1,7 @@
 package dev.ordeal.checker.data;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Expectations;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("landing")
 final class DurabilityTest {
@@ -105,6 +107,24 @@ final class DurabilityTest {
         read("n3", "[]", ",'final?':false");
 
         assertThat(judgeHistory().verdict().label()).isEqualTo(verdict);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"'final?':'TRUE'", "'Final?':'True'", "'final?':1", "'final_read?':'yes'"})
+    void aMarkCountsAsPeopleSaveIt(String mark) throws IOException {
+        commit("[['append','x',1]]");
+        read("n1", "[]", "," + mark);
+
+        assertThat(judgeHistory().verdict().sentence()).startsWith("lost commit");
+    }
+
+    @Test
+    void aMarkThatCannotBeReadIsRefused() {
+        read("n1", "[]", ",'final?':'WAHR'");
+
+        assertThatThrownBy(this::judgeHistory)
+                .hasMessageContaining("\"final?\" must be true or false, not WAHR");
     }
 
     @Test

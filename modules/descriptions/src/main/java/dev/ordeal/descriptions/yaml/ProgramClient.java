@@ -5,6 +5,7 @@ import static dev.ordeal.checker.io.Json.JSON;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.ordeal.checker.history.Marks;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Completion;
@@ -92,6 +93,7 @@ record ProgramClient(ClientProgram program, Placement node, long lane, Predicate
                                     version);
             case "fail" ->
                     line.path("observed").asBoolean()
+                                    || Marks.read(line.path("observed").asText()).orElse(false)
                             ? new Completion.Refused(version)
                             : new Completion.Failed(
                                     error.isEmpty() ? "the client says that it failed" : error);
