@@ -22,6 +22,9 @@ public record Bound(Kind kind, String sentence) implements Serializable {
         /// The requested faults would test a mistake, but this system gives it no opportunity.
         UNTESTED_MISTAKE,
 
+        /// A setting has turned a check off.
+        CHECK_OFF,
+
         /// The system may lose commits, or no final read can show that it has.
         UNCHECKED_DURABILITY,
 

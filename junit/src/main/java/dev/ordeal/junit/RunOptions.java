@@ -13,6 +13,7 @@ import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.search.Tolerance;
 import dev.ordeal.search.guided.Space;
+import dev.ordeal.workloads.plan.ChecksTurnedOff;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.LoadSpec;
@@ -184,6 +185,7 @@ final class RunOptions {
         if (clients == null) {
             plan = SpareClients.addedTo(plan);
         }
+        ChecksTurnedOff.requirePossibleQuorum(plan.spec());
         plan = Goals.requesting(requestedFaults(), hasFixedKeys ? plan : plan.retiringKeysIfLong());
         return new ProbePlanner(plan)
                 .addProbes(Objects.requireNonNullElse(pace, FaultPace.USUAL), hasFixedKeys);

@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.virtual.ContainerNotes;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
+import dev.ordeal.workloads.plan.ChecksTurnedOff;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -58,7 +59,7 @@ final class RecordFacts {
                 at.toString(),
                 repeat,
                 reservations,
-                bounds,
+                Stream.concat(ChecksTurnedOff.find(scenario).stream(), bounds.stream()).toList(),
                 /* ofSearch= */ false,
                 Math.max(0, spec.time().minus(requestedTime).toNanos()));
     }

@@ -94,11 +94,7 @@ public final class Goals {
         RunSpec spec = scenario.spec();
         List<NodeId> nodes = spec.services().nodes();
         boolean isSimulated = spec.cluster() == RunSpec.ClusterKind.SIM;
-        if (nodes.size() < MIN_REPLICAS
-                || spec.services().clientNodes().size() < nodes.size()
-                || spec.testsApplication()
-                || !hasEvenLoad(scenario)
-                || (isSimulated && !isCalm(scenario))) {
+        if (!hasReplicas(spec) || !hasEvenLoad(scenario) || (isSimulated && !isCalm(scenario))) {
             return Optional.empty();
         }
         Optional<Availability> declared =
@@ -115,6 +111,14 @@ public final class Goals {
                                 /* hasDirectClients= */ SimulatedSystems.named(spec.system())
                                         .isPresent()))
                 .filter(promise -> promise.quorum() <= nodes.size());
+    }
+
+    /// Whether the nodes are equals, all take clients, and are enough to spare one.
+    static boolean hasReplicas(RunSpec spec) {
+        int nodes = spec.services().nodes().size();
+        return nodes >= MIN_REPLICAS
+                && spec.services().clientNodes().size() == nodes
+                && !spec.testsApplication();
     }
 
     private static boolean isCalm(Scenario scenario) {

@@ -31,6 +31,7 @@ import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.workloads.campaign.Campaign;
 import dev.ordeal.workloads.execute.SessionOptions;
+import dev.ordeal.workloads.plan.ChecksTurnedOff;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.LoadSpec;
@@ -614,6 +615,7 @@ public final class RunCommand extends OrdealCommand {
                             List.of(),
                             chosenSeed,
                             stopOnViolation);
+            ChecksTurnedOff.requirePossibleQuorum(calm);
             return upgrade.apply(
                     calm,
                     Faults.parse(requested, possible::contains, services, own),

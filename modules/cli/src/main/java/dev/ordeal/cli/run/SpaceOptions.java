@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.search.Tolerance;
 import dev.ordeal.search.guided.Space;
+import dev.ordeal.workloads.plan.ChecksTurnedOff;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.LoadSpec;
 import dev.ordeal.workloads.plan.RunChoices;
@@ -185,6 +186,7 @@ final class SpaceOptions {
                                             fixed)),
                             List.of(),
                             seed);
+            ChecksTurnedOff.requirePossibleQuorum(calm);
             RunSpec base =
                     upgrade.apply(
                             calm,

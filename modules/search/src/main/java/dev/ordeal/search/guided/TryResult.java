@@ -15,6 +15,7 @@ import dev.ordeal.search.triage.Violation;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
+import dev.ordeal.workloads.plan.ChecksTurnedOff;
 import dev.ordeal.workloads.plan.Scenario;
 import java.io.Serializable;
 import java.util.HashMap;
@@ -109,7 +110,12 @@ record TryResult(
                         .filter(bound ->
                                 bound.kind() != Bound.Kind.UNTESTED_MISTAKE
                                         || plan.rules().probes().sendsProbes());
-        return Stream.concat(ofChecks, outcome.trace().errors().values().stream()).toList();
+        return Stream.of(
+                        ChecksTurnedOff.find(plan).stream(),
+                        ofChecks,
+                        outcome.trace().errors().values().stream())
+                .flatMap(bounds -> bounds)
+                .toList();
     }
 
     private static Map<String, String> collectAdvice(Outcome outcome) {

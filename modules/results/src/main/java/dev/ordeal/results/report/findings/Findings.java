@@ -43,7 +43,11 @@ public final class Findings {
 
     /// Returns the end of the sentence of a valid run, which says what it has left out.
     public static String describeLimits(Judgement judgement) {
-        return MistakeTable.describeLeftOut(judgement)
+        return judgement.bounds().stream()
+                        .filter(bound -> bound.kind() == Bound.Kind.CHECK_OFF)
+                        .map(bound -> "; " + bound.sentence())
+                        .collect(Collectors.joining())
+                + MistakeTable.describeLeftOut(judgement)
                 + (judgement.wasCutShort() ? "; but the run was cut short" : "");
     }
 
@@ -81,6 +85,7 @@ public final class Findings {
                                 .map("Warning: "::concat),
                         judgement.bounds().stream()
                                 .filter(bound -> bound.kind() != Bound.Kind.UNTESTED_MISTAKE)
+                                .filter(bound -> bound.kind() != Bound.Kind.CHECK_OFF)
                                 .map(Bound::toLine))
                 .toList();
     }
