@@ -547,7 +547,7 @@ static void api(void) {
     pthread_t thread;
     pthread_attr_t attributes;
     pthread_attr_init(&attributes);
-    pthread_attr_setstacksize(&attributes, 1 << 19);
+    pthread_attr_setstacksize(&attributes, 3 << 19); // ThreadSanitizer takes half of it.
     pthread_attr_setdetachstate(&attributes, PTHREAD_CREATE_DETACHED);
     resolve(&store_service), resolve(&queue_service), resolve(&cache_service);
     pthread_create(&thread, &attributes, relay, NULL);

@@ -63,6 +63,7 @@ final class Dispatcher {
         handlers =
                 new Object[] {
                     program.futexes,
+                    program.tracers,
                     new IoCalls(program, disk),
                     new PollCalls(program),
                     new ClockCalls(program),

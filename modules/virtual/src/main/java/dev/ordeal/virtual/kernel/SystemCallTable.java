@@ -26,6 +26,7 @@ import dev.ordeal.virtual.kernel.process.Futexes;
 import dev.ordeal.virtual.kernel.process.LimitCalls;
 import dev.ordeal.virtual.kernel.process.ProcessCalls;
 import dev.ordeal.virtual.kernel.process.SignalCalls;
+import dev.ordeal.virtual.kernel.process.Tracers;
 import dev.ordeal.virtual.kernel.sockets.MessageCalls;
 import dev.ordeal.virtual.kernel.sockets.SocketCalls;
 import dev.ordeal.virtual.kernel.time.ClockCalls;
@@ -288,7 +289,10 @@ final class SystemCallTable {
             case PROCESS_VM_READV -> refused(ENOSYS);
             case PROCESS_VM_WRITEV -> refused(ENOSYS);
             case PSELECT6 -> simulated(PollCalls.class).note("`exceptfds` is always empty");
-            case PTRACE -> refused(ENOSYS).note("the supervisor is the tracer");
+            case PTRACE ->
+                    simulated(Tracers.class)
+                            .note(
+                                    "only what the leak check of a sanitizer needs; otherwise `ENOSYS`, logged");
             case PWRITE64 -> simulated(IoCalls.class);
             case PWRITEV -> simulated(IoCalls.class);
             case PWRITEV2 -> simulated(IoCalls.class);

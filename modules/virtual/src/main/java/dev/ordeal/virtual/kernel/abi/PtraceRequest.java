@@ -8,6 +8,7 @@ public final class PtraceRequest {
     public static final int PTRACE_PEEKTEXT = 1;
     public static final int PTRACE_POKETEXT = 4;
     public static final int PTRACE_SINGLESTEP = 9;
+    public static final int PTRACE_ATTACH = 16;
     public static final int PTRACE_DETACH = 17;
     public static final int PTRACE_GETEVENTMSG = 0x4201;
     public static final int PTRACE_GETREGSET = 0x4204;

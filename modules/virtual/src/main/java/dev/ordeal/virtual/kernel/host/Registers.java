@@ -53,6 +53,12 @@ public final class Registers {
         return Architecture.CURRENT == Architecture.X86_64 && get(thread, RESTARTED_CALL) >= 0;
     }
 
+    /// Returns the general registers, as a `struct user_regs_struct`.
+    public static byte[] general(int thread) {
+        transfer(PTRACE_GETREGSET, thread, NT_PRSTATUS, 0, UserRegsStruct.SIZE);
+        return VALUES.bytes(UserRegsStruct.SIZE);
+    }
+
     /// The general ones, and then those for floating point.
     public static byte[] all(int thread) {
         transfer(PTRACE_GETREGSET, thread, NT_PRSTATUS, 0, UserRegsStruct.SIZE);

@@ -1,6 +1,7 @@
 package dev.ordeal.virtual.kernel.process;
 
 import static dev.ordeal.virtual.kernel.abi.Errno.EFAULT;
+import static dev.ordeal.virtual.kernel.abi.Errno.ENOSYS;
 import static dev.ordeal.virtual.kernel.abi.Errno.EPERM;
 import static dev.ordeal.virtual.kernel.abi.Errno.EPIPE;
 import static dev.ordeal.virtual.kernel.abi.Errno.ERESTARTNOINTR;
@@ -75,6 +76,20 @@ final class Handover {
         }
     }
 
+    /// Stops a thread that waits for its answer, so that a task can use its registers, and lets it make its call again. If the task has
+    /// not changed the call, its wait goes on with the same deadline.
+    ///
+    /// @return false if it makes no call
+    boolean restartCall(LinuxThread thread, Runnable whileStopped) {
+        thread.holdAfterAnswer(whileStopped);
+        if (!thread.isHeld) {
+            throw new HostException("stop a thread", "ptrace", EPERM);
+        }
+        thread.expectRestart();
+        answer(thread, ERESTARTNOINTR);
+        return awaitCall(thread);
+    }
+
     /// A signal wakes a thread in its call for a moment. Older kernels drop an answer that comes just then, and the call is made twice.
     private static void awaitSleep(LinuxThread thread) {
         for (Waiting waiting = new Waiting(); thread.realState() == 'R'; ) {
@@ -86,15 +101,23 @@ final class Handover {
 
     /// Takes a call that is there. If another thread made it than the one that runs, that one gets a turn later.
     private void receive(LinuxThread running) {
-        LinuxThread caller = program.processes().thread(notifier.receive());
-        if (caller != null) {
-            caller.beginCall(notifier.last(caller.arguments));
-            if (!program.isStep(caller)) {
-                caller.markAnswered();
-                notifier.answer(caller.notification, answerAside(caller));
-            } else if (caller != running) {
-                caller.ready();
+        int hostTid = notifier.receive();
+        LinuxThread caller = program.processes().thread(hostTid);
+        if (caller == null) {
+            if (hostTid > 0) {
+                // Without an answer, whoever waits for that thread would wait for ever.
+                program.log(
+                        "a thread that the simulation does not know made a call: returned ENOSYS");
+                notifier.answer(notifier.last(new long[0]).id(), ENOSYS);
             }
+            return;
+        }
+        caller.beginCall(notifier.last(caller.arguments));
+        if (!program.isStep(caller)) {
+            caller.markAnswered();
+            notifier.answer(caller.notification, answerAside(caller));
+        } else if (caller != running) {
+            caller.ready();
         }
     }
 

@@ -15,6 +15,7 @@ import dev.ordeal.virtual.kernel.patch.Tracee;
 import dev.ordeal.virtual.world.ProgramTimers;
 import dev.ordeal.virtual.world.Strand;
 import dev.ordeal.virtual.world.ThreadProfile;
+import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,9 @@ public final class LinuxThread extends Strand {
 
     /// The address of the instruction after the call.
     public long returnsTo;
+
+    /// The arguments of the call that it is [about to repeat][#expectRestart]; null at other times.
+    private long @Nullable [] restartedArguments;
 
     private byte @Nullable [] copiedIn;
     final PollingLoop pollingLoop = new PollingLoop();
@@ -222,6 +226,13 @@ public final class LinuxThread extends Strand {
     /// It has made another call.
     void beginCall(SeccompNotifier.Notification made) {
         notification = made.id();
+        boolean isRestart =
+                made.number() == callNumber && Arrays.equals(arguments, restartedArguments);
+        restartedArguments = null;
+        if (isRestart) {
+            callsAnswered = callsMade - 1;
+            return;
+        }
         repetitions = made.number() == callNumber ? repetitions + 1 : 0;
         callNumber = made.number();
         call = SystemCall.of(callNumber);
@@ -240,6 +251,11 @@ public final class LinuxThread extends Strand {
         transferred = 0;
         countingLoops = 0;
         deadline = NEVER;
+    }
+
+    /// Notes that the supervisor makes it repeat its call. The repetition does not count as a new call.
+    void expectRestart() {
+        restartedArguments = arguments.clone();
     }
 
     /// Fails its call, and names it in the program's log.

@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.kernel.process;
 
+import static dev.ordeal.virtual.kernel.abi.Clone.CLONE_UNTRACED;
 import static dev.ordeal.virtual.kernel.abi.Clone.CLONE_VFORK;
 import static dev.ordeal.virtual.kernel.abi.Clone.CLONE_VM;
 import static dev.ordeal.virtual.kernel.abi.Errno.EINVAL;
@@ -16,6 +17,7 @@ import static dev.ordeal.virtual.kernel.abi.Wait.WNOHANG;
 
 import dev.ordeal.virtual.kernel.abi.Architecture;
 import dev.ordeal.virtual.kernel.abi.Result;
+import dev.ordeal.virtual.kernel.host.Registers;
 
 /// Starting and ending threads and processes, and waiting for children.
 public final class ProcessCalls {
@@ -29,6 +31,17 @@ public final class ProcessCalls {
     /// On x86-64 `child_tid` comes before `tls`, and on arm64 after it.
     public Result clone(
             LinuxThread thread, long flags, long stack, long parentTid, long fourth, long fifth) {
+        if ((flags & CLONE_UNTRACED) != 0) {
+            // The supervisor learns of a child through ptrace, so the call is made again without
+            // this flag.
+            Runnable clearFlag =
+                    () ->
+                            Registers.set(
+                                    thread.hostTid,
+                                    Registers.FIRST_ARGUMENT,
+                                    flags & ~CLONE_UNTRACED);
+            return thread.resumeBy(() -> program.handover.restartCall(thread, clearFlag));
+        }
         long childTid = Architecture.CURRENT == Architecture.ARM64 ? fifth : fourth;
         return thread.resumeBy(() -> program.lifecycle().fork(thread, flags, childTid));
     }
@@ -96,7 +109,9 @@ public final class ProcessCalls {
     }
 
     public Result wait4(LinuxThread thread, int pid, long wstatus, int options, long rusage) {
-        return awaitChild(thread, pid, options, rusage);
+        return program.tracers
+                .reportStop(thread, pid, wstatus)
+                .orElseGet(() -> awaitChild(thread, pid, options, rusage));
     }
 
     public Result waitid(

@@ -228,6 +228,7 @@ final class ProcessLifecycle {
             return;
         }
         futexes.wakeAtAbandonedLocks();
+        program.tracers.releaseAllOf(process);
         notifyParent(process);
         if (process == firstProcess) {
             program.afterFirstProcess();

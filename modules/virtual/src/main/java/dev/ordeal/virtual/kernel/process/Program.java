@@ -79,6 +79,7 @@ public abstract class Program extends Node {
     public final Inotifies inotifies;
     public final Inodes inodes;
     public final Futexes futexes;
+    public final Tracers tracers = new Tracers(this);
     final PidNamespace namespace;
     final Handover handover;
     private final Launcher launched;

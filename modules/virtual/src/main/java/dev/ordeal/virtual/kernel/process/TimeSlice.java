@@ -42,6 +42,9 @@ public final class TimeSlice {
 
     /// Answers the call of a thread, and lets it run until the next one, several times.
     void take(LinuxThread thread) {
+        if (program.tracers.postponeTurn(thread)) {
+            return;
+        }
         program.disk.beforeTurn();
         program.sharedClock.beginTurn();
         BusyLoop loop = thread.busyLoop;
