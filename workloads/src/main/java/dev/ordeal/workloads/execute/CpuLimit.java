@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// Ends a run in virtual time that makes no headway, for example because a node spins. It counts CPU time, so that a busy machine does not
 /// end a healthy run. The limits are multiples of the plan's start timeout, which is how a user raises them.
 final class CpuLimit implements AutoCloseable {
-    private static final ScheduledExecutorService TIMER =
+    static final ScheduledExecutorService TIMER =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("cpu-limit").factory());
 

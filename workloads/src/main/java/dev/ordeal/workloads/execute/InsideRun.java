@@ -42,7 +42,7 @@ final class InsideRun {
     /// An empty file that exists if the failure was [that the cluster never answered][Failure#isUnanswered].
     static final String UNANSWERED = "unanswered";
 
-    /// Begins a line of the standard output with the virtual time in nanoseconds, and the state of the run in words.
+    /// Begins a line of the standard output with the virtual time in nanoseconds, whether the run waits for nodes to start, and its state in words.
     static final String PROGRESS = "ordeal-progress ";
 
     private static final long PROGRESS_NANOS = 250_000_000L;
@@ -90,11 +90,13 @@ final class InsideRun {
     private static void tellProgress(EventLoop loop, Runner runner, LiveCluster nodes) {
         Progress progress = runner.progress();
         Optional<String> awaited = nodes.waitsFor();
+        boolean awaitsNodes = progress.phase() == RunPhase.START || awaited.isPresent();
         String restarts =
                 progress.phase() == RunPhase.START
                         ? ""
                         : awaited.map("  waiting for "::concat).orElse("");
-        System.out.println(PROGRESS + loop.nanos() + " " + progress.inWords(awaited) + restarts);
+        String state = progress.inWords(awaited) + restarts;
+        System.out.println(PROGRESS + loop.nanos() + " " + awaitsNodes + " " + state);
         Runnable next = () -> tellProgress(loop, runner, nodes);
         if (nodes.sleepsWhenIdle()) {
             IdlePolling.afterProgress(Duration.ofNanos(PROGRESS_NANOS), () -> loop.after(0, next));

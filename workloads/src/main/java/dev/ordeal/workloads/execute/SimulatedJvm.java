@@ -71,7 +71,7 @@ final class SimulatedJvm implements AutoCloseable {
     static final String RECORDED = "recorded";
     private static final String RECORDED_WITH_TRACE = "traced";
 
-    private static final String LOADING = InsideRun.PROGRESS + "0 loading";
+    private static final String LOADING = InsideRun.PROGRESS + "0 true loading";
     private static final String LOG = "jvm.log";
 
     private static final Queue<SimulatedJvm> IDLE = new ConcurrentLinkedQueue<>();
@@ -370,13 +370,13 @@ final class SimulatedJvm implements AutoCloseable {
     }
 
     private void reportProgress() {
-        String[] words = progress.split(" ", 3);
+        String[] words = progress.split(" ", 4);
         progressReader.accept(
                 String.format(
                         Locale.ROOT,
                         "at %.1f s: %s",
                         Long.parseLong(words[1]) / 1e9,
-                        words[2].strip()));
+                        words[3].strip()));
     }
 
     private Result answer() throws IOException {
@@ -434,6 +434,11 @@ final class SimulatedJvm implements AutoCloseable {
     /// How far the current run is, in steps of its progress lines.
     long virtualNanos() {
         return Long.parseLong(progress.split(" ", 3)[1]);
+    }
+
+    /// Whether the current run waits for the first start of its nodes, or for a restart.
+    boolean awaitsNodes() {
+        return Boolean.parseBoolean(progress.split(" ", 4)[2]);
     }
 
     /// The CPU time of this JVM and its nodes.

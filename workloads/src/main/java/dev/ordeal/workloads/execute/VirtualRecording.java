@@ -129,11 +129,14 @@ final class VirtualRecording {
         if (debugger == null) {
             jvm.reportTo(session::showProgress);
         }
-        // A single run has no limit: its user sees the progress, and may have attached a debugger.
+        // In a single run only the starts have a limit: its user sees the progress of the rest.
         CpuLimit limit = purpose.isOfSearch() ? CpuLimit.watch(jvm, plan) : null;
+        StartLimit startLimit =
+                limit == null && debugger == null ? StartLimit.watch(jvm, plan) : null;
         Cancellation.Registration stop = cancellation.onCancel(jvm::kill);
         SimulatedJvm.Result result;
         try (limit;
+                startLimit;
                 stop) {
             session.keepTrace(null);
             result =
@@ -142,7 +145,12 @@ final class VirtualRecording {
                             : jvm.run(plan, directory, null);
         } catch (ClusterException e) {
             if (jvm.awaitExitIfKilled()) {
-                Optional<String> why = Optional.ofNullable(limit).flatMap(CpuLimit::whyExceeded);
+                Optional<String> why =
+                        Optional.ofNullable(limit)
+                                .flatMap(CpuLimit::whyExceeded)
+                                .or(() ->
+                                        Optional.ofNullable(startLimit)
+                                                .flatMap(StartLimit::whyExceeded));
                 if (!jvm.cut(directory)) {
                     throw new ClusterException(
                             why.orElse("interrupted before the first node had started"), e);
