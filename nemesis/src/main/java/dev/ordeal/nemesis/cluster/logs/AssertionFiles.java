@@ -41,10 +41,24 @@ public final class AssertionFiles {
     }
 
     private void readLine(String line) {
-        if (!assertions.read(line, reports::broken)) {
-            reports.unchecked(
-                    "an assertion cannot be read: " + NodeLog.shown(line.replace("\0", "")));
+        if (!evaluate(line)) {
+            reports.unchecked("an assertion cannot be read: " + quote(line));
         }
+    }
+
+    /// Returns false if the line is not JSON.
+    private boolean evaluate(String line) {
+        return assertions.read(
+                line,
+                reports::broken,
+                problem ->
+                        reports.unchecked(
+                                "an assertion is malformed (%s): %s"
+                                        .formatted(problem, quote(line))));
+    }
+
+    private static String quote(String line) {
+        return NodeLog.shown(line.replace("\0", ""));
     }
 
     private void reportRewrite(GrowingFile file) {
@@ -59,7 +73,7 @@ public final class AssertionFiles {
             readNew(file);
             // A killed program leaves a part of a line, and a running one may be in the middle of
             // it.
-            boolean _ = assertions.read(file.unfinishedLine(), reports::broken);
+            boolean _ = evaluate(file.unfinishedLine());
             if (file.consumed() < MAX_REREAD_BYTES) {
                 readNew(new GrowingFile(file.path, System.nanoTime()));
             }

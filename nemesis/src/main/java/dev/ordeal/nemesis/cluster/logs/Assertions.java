@@ -12,8 +12,10 @@ import dev.ordeal.nemesis.system.Shell;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
@@ -37,6 +39,9 @@ public final class Assertions {
 
     /// Those of a node are in its folder; those of clients and test commands in the folder of all nodes.
     public static final List<String> FILES = List.of(FILE, APPENDED_FILE);
+
+    /// The key under which a line has an assertion.
+    private static final String EVENT = "antithesis_assert";
 
     private static final List<String> KINDS = List.of("always", "sometimes", "reachability");
 
@@ -96,20 +101,25 @@ public final class Assertions {
 
     /// Reads a line of a file, and passes on what it breaks. Programs write other events there, too.
     ///
-    /// @return whether all of the line was understood
-    boolean read(String line, Consumer<Broken> onBroken) {
+    /// @param onMalformed receives what is wrong with an event that is no proper assertion
+    /// @return whether the line consists of JSON objects
+    boolean read(String line, Consumer<Broken> onBroken, Consumer<String> onMalformed) {
         // A process that writes on after another one has emptied the file leaves a hole.
         try (JsonParser parser = JSON.createParser(line.replace("\0", ""))) {
             while (parser.nextToken() != null) {
                 JsonNode event = JSON.readTree(parser);
+                if (!event.isObject()) {
+                    return false;
+                }
                 if (event.at("/antithesis_setup/status").asText().equals("complete")) {
                     isSetupComplete = true;
                 }
-                JsonNode assertion = event.path("antithesis_assert");
-                if (isWellFormed(assertion)) {
-                    evaluate(assertion, onBroken);
-                } else if (!assertion.isMissingNode() || !event.isObject()) {
-                    return false;
+                JsonNode assertion = event.path(EVENT);
+                if (!assertion.isMissingNode()) {
+                    findProblem(assertion)
+                            .ifPresentOrElse(onMalformed, () -> evaluate(assertion, onBroken));
+                } else if (event.findValue("assert_type") != null) {
+                    onMalformed.accept("it must be the value of \"" + EVENT + "\"");
                 }
             }
             return true;
@@ -123,14 +133,53 @@ public final class Assertions {
         return isSetupComplete;
     }
 
-    private static boolean isWellFormed(JsonNode assertion) {
-        return assertion.has("hit") && KINDS.contains(assertion.path("assert_type").asText());
+    /// Finds what keeps an assertion from being evaluated.
+    private static Optional<String> findProblem(JsonNode assertion) {
+        String kind = assertion.path("assert_type").asText();
+        if (!KINDS.contains(kind)) {
+            return Optional.of("\"assert_type\" must be one of " + String.join(", ", KINDS));
+        }
+        if (!assertion.has("message") && !assertion.has("id")) {
+            return Optional.of("\"message\" is missing");
+        }
+        List<String> flags = new ArrayList<>(List.of("hit"));
+        if (assertion.has("must_hit")) {
+            flags.add("must_hit");
+        }
+        boolean isDecidedByHit = kind.equals("reachability") && assertion.has("must_hit");
+        if (assertion.path("hit").asBoolean() && !isDecidedByHit) {
+            flags.add("condition");
+        }
+        return flags.stream()
+                .filter(name -> !isFlag(assertion.path(name)))
+                .findFirst()
+                .map(name -> "\"" + name + "\" must be true or false");
+    }
+
+    /// Scripts also write numbers, texts and `null` for a truth value.
+    private static boolean isFlag(JsonNode value) {
+        return value.isIntegralNumber()
+                || value.isNull()
+                || List.of("true", "false").contains(value.asText());
+    }
+
+    /// Whether some run has to reach an assertion. The SDKs say so in `must_hit`, which other programs may leave out. Their `reachable`
+    /// has a true condition, and their `unreachable` a false one.
+    private static boolean mustBeHit(JsonNode assertion) {
+        if (assertion.has("must_hit")) {
+            return assertion.path("must_hit").asBoolean();
+        }
+        return switch (assertion.path("assert_type").asText()) {
+            case "sometimes" -> true;
+            case "reachability" -> assertion.path("condition").asBoolean();
+            default -> false;
+        };
     }
 
     private void evaluate(JsonNode said, Consumer<Broken> onBroken) {
         boolean reached = said.path("hit").asBoolean();
         boolean holds = said.path("condition").asBoolean();
-        boolean needed = said.path("must_hit").asBoolean();
+        boolean needed = mustBeHit(said);
         String kind = said.path("assert_type").asText();
         String what =
                 "%s \"%s\"%s"
