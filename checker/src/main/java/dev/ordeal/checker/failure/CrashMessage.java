@@ -1,5 +1,7 @@
 package dev.ordeal.checker.failure;
 
+import static dev.ordeal.checker.failure.SanitizerReports.UNDEFINED_BEHAVIOUR;
+
 import dev.ordeal.checker.failure.Frame.Origin;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +34,9 @@ record CrashMessage(Kind kind, int endLine, String quote, FailureSite site, Plac
         /// A panic of Rust, or an assertion in an unknown form. The program may survive it.
         PANIC,
         /// A sanitizer goes on after it, unless it is told to halt.
-        WARNING
+        WARNING,
+        /// The whole [report of a race][RaceReports], with its stacks. The program goes on after it, unless it is told to halt.
+        RACE
     }
 
     private static final String ASSERTION = "failed assertion";
@@ -48,6 +52,7 @@ record CrashMessage(Kind kind, int endLine, String quote, FailureSite site, Plac
                     "Guru",
                     "terminat",
                     "Sanitizer",
+                    "DATA RACE",
                     "runtime error",
                     "panicked",
                     "signal",
@@ -102,9 +107,6 @@ record CrashMessage(Kind kind, int endLine, String quote, FailureSite site, Plac
 
     private static final Pattern SANITIZED_SIGNAL = Pattern.compile("SEGV|ABRT|BUS|ILL|FPE|TRAP");
 
-    private static final Pattern UNDEFINED_BEHAVIOUR =
-            Pattern.compile("^" + SOURCE + ":\\d+:\\d+: runtime error: (?<text>.*)");
-
     private static final Pattern DAMAGED_MEMORY =
             Pattern.compile(
                     "^((free|malloc|realloc|munmap_chunk|malloc_consolidate)\\(\\): |double free or corruption"
@@ -130,6 +132,7 @@ record CrashMessage(Kind kind, int endLine, String quote, FailureSite site, Plac
                 .or(() -> readStatement(ASSERTIONS, ASSERTION, line, index))
                 .or(() -> readStatement(PANICS, "panic", line, index))
                 .or(() -> find(UNCAUGHT, line).map(found -> ofUncaught(found, lines, index)))
+                .or(() -> RaceReports.read(lines, index))
                 .or(() -> find(SANITIZER, line).map(found -> ofSanitizer(found, index)))
                 .or(() -> find(UNDEFINED_BEHAVIOUR, line).map(found -> ofUndefined(found, index)))
                 .or(() -> find(DAMAGED_MEMORY, line).map(found -> ofExit(Kind.FATAL, found, index)))
@@ -213,7 +216,9 @@ record CrashMessage(Kind kind, int endLine, String quote, FailureSite site, Plac
 
     private static CrashMessage ofUndefined(Matcher found, int index) {
         String file = Frame.fileName(found.group("path"));
-        FailureSite site = new FailureSite("", "undefined behaviour", file, found.group("text"));
+        // An id leaves out the numbers in a message, and must not depend on their signs either.
+        String text = found.group("text").replaceAll("-(?=\\d)", "");
+        FailureSite site = new FailureSite("", "undefined behaviour", file, text);
         return new CrashMessage(Kind.WARNING, index + 1, found.group(), site, Place.UNKNOWN);
     }
 

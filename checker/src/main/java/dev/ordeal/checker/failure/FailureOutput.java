@@ -131,7 +131,9 @@ public final class FailureOutput {
                 "",
                 List.copyOf(lines.subList(0, index)),
                 statement,
-                statement.stream().filter(MEMORY_ERROR.asPredicate()).toList());
+                statement.stream()
+                        .filter(MEMORY_ERROR.asPredicate().or(SanitizerReports::isFirstLine))
+                        .toList());
     }
 
     /// Whether a sentence about a program's end quotes a segmentation fault or the like.

@@ -80,7 +80,7 @@ final class GoTraces {
         return ofRuntime.lookingAt() ? ofRuntime.group() : "panic";
     }
 
-    private static Frame frame(String function, String path) {
+    static Frame frame(String function, String path) {
         String name = function.substring(function.lastIndexOf('/') + 1);
         return new Frame(CLOSURE.matcher(name).replaceAll(""), "", origin(function, path));
     }

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/// The crash report of a C, C++ or Rust program: its first message, and the stack that belongs to it. What a crash handler prints
+/// The crash report of a C, C++ or Rust program, or the report of a sanitizer or race detector: its first message, and the stack that belongs to it. What a crash handler prints
 /// after them, such as other threads, registers or a second signal, does not change the crash.
 public final class NativeCrash {
     /// SIGILL, SIGTRAP, SIGABRT, SIGBUS, SIGFPE and SIGSEGV.
@@ -49,6 +49,7 @@ public final class NativeCrash {
         this.endLine = message == null ? firstLine : message.endLine();
         this.isFatal =
                 message != null && (message.kind() == Kind.FATAL || message.kind() == Kind.SIGNAL);
+        this.isComplete = message != null && message.kind() == Kind.RACE;
     }
 
     /// Finds all reports in these lines, in order, also those that the program has survived.
@@ -142,6 +143,7 @@ public final class NativeCrash {
             case SIGNAL -> isCrashCode || stack != null;
             case PANIC -> isFatal || !isOutlived || isCrashCode || exitCode == RUST_PANIC_CODE;
             case WARNING -> isFatal || !isOutlived || exitCode == THREAD_SANITIZER_CODE;
+            case RACE -> exitCode == THREAD_SANITIZER_CODE;
         };
     }
 

@@ -50,11 +50,20 @@ public record ClusterSpec(
             List<String> allowed,
             List<String> failures,
             Consumer<String> notes,
-            SecretSink secrets) {
+            SecretSink secrets,
+            SelfChecks selfChecks) {
         public Supervision {
             allowed = List.copyOf(allowed);
             failures = List.copyOf(failures);
         }
+    }
+
+    /// How a run uses the `assert` statements of the tested programs.
+    ///
+    /// @param enablesAssertions whether the JVMs of the nodes get `-ea`
+    /// @param countsAssertionErrors whether an `AssertionError` that a node logs with its stack is a failure, also if the node goes on
+    public record SelfChecks(boolean enablesAssertions, boolean countsAssertionErrors) {
+        static final SelfChecks DEFAULT = new SelfChecks(false, true);
     }
 
     public ClusterSpec {
@@ -78,7 +87,13 @@ public record ClusterSpec(
                 system,
                 seed,
                 new Machines(/* clocks= */ false, /* disks= */ false, DiskKind.LENIENT),
-                new Supervision(START_TIMEOUT, List.of(), List.of(), note -> {}, SecretSink.NONE),
+                new Supervision(
+                        START_TIMEOUT,
+                        List.of(),
+                        List.of(),
+                        note -> {},
+                        SecretSink.NONE,
+                        SelfChecks.DEFAULT),
                 /* versions= */ null);
     }
 
@@ -114,6 +129,15 @@ public record ClusterSpec(
         return supervision.secrets;
     }
 
+    public SelfChecks selfChecks() {
+        return supervision.selfChecks;
+    }
+
+    public ClusterSpec withSelfChecks(SelfChecks checks) {
+        return with(
+                new Supervision(startTimeout(), allowed(), failures(), notes(), secrets(), checks));
+    }
+
     public ClusterSpec withClocks() {
         return with(new Machines(true, disks(), diskKind()));
     }
@@ -127,23 +151,32 @@ public record ClusterSpec(
     }
 
     public ClusterSpec withStartTimeout(Duration timeout) {
-        return with(new Supervision(timeout, allowed(), failures(), notes(), secrets()));
+        return with(
+                new Supervision(timeout, allowed(), failures(), notes(), secrets(), selfChecks()));
     }
 
     public ClusterSpec allowing(List<String> texts) {
-        return with(new Supervision(startTimeout(), texts, failures(), notes(), secrets()));
+        return with(
+                new Supervision(
+                        startTimeout(), texts, failures(), notes(), secrets(), selfChecks()));
     }
 
     public ClusterSpec failingOn(List<String> texts) {
-        return with(new Supervision(startTimeout(), allowed(), texts, notes(), secrets()));
+        return with(
+                new Supervision(
+                        startTimeout(), allowed(), texts, notes(), secrets(), selfChecks()));
     }
 
     public ClusterSpec withNotes(Consumer<String> reader) {
-        return with(new Supervision(startTimeout(), allowed(), failures(), reader, secrets()));
+        return with(
+                new Supervision(
+                        startTimeout(), allowed(), failures(), reader, secrets(), selfChecks()));
     }
 
     public ClusterSpec withSecrets(SecretSink sink) {
-        return with(new Supervision(startTimeout(), allowed(), failures(), notes(), sink));
+        return with(
+                new Supervision(
+                        startTimeout(), allowed(), failures(), notes(), sink, selfChecks()));
     }
 
     public ClusterSpec upgrading(NodeVersions both) {

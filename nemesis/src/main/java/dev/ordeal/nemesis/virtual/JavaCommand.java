@@ -1,6 +1,7 @@
 package dev.ordeal.nemesis.virtual;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.virtual.agent.points.AssertionOptions;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;
@@ -27,6 +28,7 @@ import java.util.stream.Stream;
 record JavaCommand(
         Map<String, String> properties,
         List<String> access,
+        List<String> assertionOptions,
         long heapMebibytes,
         List<Path> classPath,
         String main,
@@ -47,6 +49,7 @@ record JavaCommand(
     JavaCommand {
         properties = Map.copyOf(properties);
         access = List.copyOf(access);
+        assertionOptions = List.copyOf(assertionOptions);
         classPath = List.copyOf(classPath);
         arguments = List.copyOf(arguments);
     }
@@ -68,6 +71,7 @@ record JavaCommand(
         words(environment.getOrDefault("JDK_JAVA_OPTIONS", "")).reversed().forEach(words::addFirst);
         Map<String, String> properties = new LinkedHashMap<>();
         List<String> access = new ArrayList<>();
+        List<String> assertionOptions = new ArrayList<>();
         long heap = 0;
         String path = environment.get("CLASSPATH");
         while (!words.isEmpty() && words.peek().startsWith("-")) {
@@ -89,6 +93,8 @@ record JavaCommand(
                 properties.put(
                         word.substring(2, at < 0 ? word.length() : at),
                         at < 0 ? "" : word.substring(at + 1));
+            } else if (AssertionOptions.isOption(word)) {
+                assertionOptions.add(word);
             } else if (word.startsWith("-Xmx")) {
                 heap = mebibytes(word.substring(4));
             } else if (word.equals("-jar")) {
@@ -99,7 +105,13 @@ record JavaCommand(
                 // A class loader follows the Class-Path of the manifest by itself.
                 Path jar = here.resolve(words.remove());
                 return new JavaCommand(
-                        properties, access, heap, List.of(jar), mainOf(jar), List.copyOf(words));
+                        properties,
+                        access,
+                        assertionOptions,
+                        heap,
+                        List.of(jar),
+                        mainOf(jar),
+                        List.copyOf(words));
             }
             // The others concern the collector and the compiler, which the nodes share.
         }
@@ -112,7 +124,8 @@ record JavaCommand(
         // A program that is compiled here needs no folder with its classes.
         List<Path> classPath = isSource && given.equals(".") ? List.of() : classPath(given, here);
         String name = isSource ? here.resolve(main).toString() : main.replace('/', '.');
-        return new JavaCommand(properties, access, heap, classPath, name, List.copyOf(words));
+        return new JavaCommand(
+                properties, access, assertionOptions, heap, classPath, name, List.copyOf(words));
     }
 
     private static ClusterException unsupported(

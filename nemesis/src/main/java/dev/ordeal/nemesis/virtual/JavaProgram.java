@@ -50,6 +50,7 @@ final class JavaProgram extends Program {
         properties.put("java.class.path", joined(command.classPath()));
         process.surroundings.environment(environment);
         process.surroundings.properties(properties);
+        process.setAssertionOptions(command.assertionOptions());
         process.main(
                 command.classPath(), command.main(), command.arguments().toArray(String[]::new));
     }

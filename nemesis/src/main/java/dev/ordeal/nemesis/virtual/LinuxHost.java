@@ -15,6 +15,7 @@ import dev.ordeal.nemesis.system.SelfContained;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Shell;
 import dev.ordeal.nemesis.system.TestedSystem;
+import dev.ordeal.virtual.agent.points.AssertionOptions;
 import dev.ordeal.virtual.agent.points.JvmEquipment;
 import dev.ordeal.virtual.kernel.process.UsedFiles;
 import dev.ordeal.virtual.world.Equipment;
@@ -128,8 +129,17 @@ final class LinuxHost extends VirtualHost {
                 : machine;
     }
 
+    /// The machine gives the option to each JVM, also to one that a script starts.
+    @Override
+    protected Launch enableAssertions(Launch launch) {
+        return launch;
+    }
+
     Machine linuxMachine(NodeId node, Path directory) {
-        List<String> properties = List.of("-D" + JavaProgram.SIMULATED + "=true");
+        List<String> properties = new ArrayList<>(List.of("-D" + JavaProgram.SIMULATED + "=true"));
+        if (spec.selfChecks().enablesAssertions() && published.containsKey(node)) {
+            properties.add(AssertionOptions.ENABLE);
+        }
         Equipment forJvms =
                 Machine.outside(() ->
                         new JvmEquipment(

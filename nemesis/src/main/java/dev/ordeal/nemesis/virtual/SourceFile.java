@@ -56,6 +56,7 @@ final class SourceFile {
         return new JavaCommand(
                 command.properties(),
                 command.access(),
+                command.assertionOptions(),
                 command.heapMebibytes(),
                 classPath,
                 Files.readString(main),

@@ -30,6 +30,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -123,6 +124,59 @@ class NodeFailureTest {
                 .containsExactlyInAnyOrder(
                         "ALLOWED: n1 wrote to its log: Exception in thread \"scratch\" it may",
                         "null: n2 wrote to its log: 12:00 FATAL no quorum");
+    }
+
+    private static String race(String function) {
+        return """
+        ==================
+        WARNING: DATA RACE
+        Write at 0x00c000012345 by goroutine 7:
+          main.%s()
+              /src/store.go:41 +0x44
+        ==================
+        """
+                .formatted(function);
+    }
+
+    @Test
+    void allowedRacesHideNeitherAnotherRaceNorAnEnd() throws IOException {
+        try (LiveCluster cluster = started(List.of("main.count"))) {
+            tell(N1, "end", race("count").repeat(25) + race("put") + race("count") + "bye\n");
+            await(cluster, () -> failures.stream().anyMatch(NodeFailed::hasEnded));
+        }
+        assertThat(failures)
+                .extracting(failure -> failure.excuse() + ": " + failure.sentence())
+                .containsExactly(
+                        "ALLOWED: n1 wrote to its log: WARNING: DATA RACE, in main.count",
+                        "null: n1 wrote to its log: WARNING: DATA RACE, in main.put",
+                        "null: n1 ended by itself: exit code 3, bye");
+    }
+
+    @Test
+    void aCaughtAssertionErrorIsReportedOnceUnlessItIsAllowed() throws IOException {
+        try (LiveCluster cluster = started(List.of("harmless"))) {
+            tell(
+                    N1,
+                    "say",
+                    """
+                    java.lang.AssertionError: harmless
+                    \tat a.Log.count(Log.java:3)
+                    Exception in thread "pool" a.Stop: x
+                    \tat a.Pool.run(Pool.java:1)
+                    Caused by: java.lang.AssertionError: late
+                    \tat a.Log.add(Log.java:5)
+                    ERROR a task failed
+                    java.lang.AssertionError: gap
+                    \tat a.Log.cut(Log.java:7)
+                    """);
+            await(cluster, () -> failures.size() == 3);
+        }
+        assertThat(failures)
+                .filteredOn(NodeFailed::isFinding)
+                .extracting(failure -> Objects.requireNonNull(failure.site()).inWords())
+                .containsExactly(
+                        "java.lang.AssertionError in a.Log.add",
+                        "java.lang.AssertionError in a.Log.cut");
     }
 
     @Test

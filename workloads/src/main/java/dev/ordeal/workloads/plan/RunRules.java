@@ -33,6 +33,11 @@ public record RunRules(Judging judging, Waits waits, RunSettings settings, Probe
         return with(settings.withValueBytes(bytes));
     }
 
+    /// Returns the same rules with `-ea` for the JVMs of the nodes.
+    public RunRules enablingAssertions() {
+        return with(settings.enablingAssertions());
+    }
+
     public RunRules withSettle(Duration pause) {
         return with(waits.withSettle(pause));
     }

@@ -9,9 +9,11 @@ import java.time.LocalDate;
 /// @param date the day on which a run in virtual time starts
 /// @param retiresKeys whether the runner replaces the planned keys by fresh ones as they age
 /// @param valueBytes the length to which clients [pad][Padding] the values that they write; 0: they do not
-public record RunSettings(LocalDate date, boolean retiresKeys, int valueBytes) {
+/// @param enablesAssertions whether the JVMs of the nodes get `-ea`
+public record RunSettings(
+        LocalDate date, boolean retiresKeys, int valueBytes, boolean enablesAssertions) {
     static final RunSettings DEFAULT =
-            new RunSettings(LocalDate.parse(World.DEFAULT_DATE), false, 0);
+            new RunSettings(LocalDate.parse(World.DEFAULT_DATE), false, 0, false);
 
     public RunSettings {
         if (valueBytes != 0 && (valueBytes < Padding.MIN_BYTES || valueBytes > Padding.MAX_BYTES)) {
@@ -22,14 +24,18 @@ public record RunSettings(LocalDate date, boolean retiresKeys, int valueBytes) {
     }
 
     RunSettings withDate(LocalDate day) {
-        return new RunSettings(day, retiresKeys, valueBytes);
+        return new RunSettings(day, retiresKeys, valueBytes, enablesAssertions);
     }
 
     RunSettings retiringKeys() {
-        return new RunSettings(date, true, valueBytes);
+        return new RunSettings(date, true, valueBytes, enablesAssertions);
     }
 
     RunSettings withValueBytes(int bytes) {
-        return new RunSettings(date, retiresKeys, bytes);
+        return new RunSettings(date, retiresKeys, bytes, enablesAssertions);
+    }
+
+    RunSettings enablingAssertions() {
+        return new RunSettings(date, retiresKeys, valueBytes, true);
     }
 }

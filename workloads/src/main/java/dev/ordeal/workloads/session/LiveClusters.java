@@ -96,7 +96,11 @@ public final class LiveClusters {
                         .withDiskKind(scenario.disk())
                         .withStartTimeout(scenario.rules().waits().startTimeout())
                         .allowing(scenario.rules().judging().allowedFailures())
-                        .failingOn(scenario.rules().judging().keptLogLines());
+                        .failingOn(scenario.rules().judging().keptLogLines())
+                        .withSelfChecks(
+                                new ClusterSpec.SelfChecks(
+                                        scenario.rules().settings().enablesAssertions(),
+                                        /* countsAssertionErrors= */ !spec.testsApplication()));
         // A simulation shows nothing itself: its parent process reads the secrets from the record.
         Consumer<String> onSecret = spec.cluster().isVirtual() ? secret -> {} : Secrets.KNOWN::add;
         Map<String, Boolean> declared = RunPreferences.of(wanted.system()).secretNames();

@@ -76,7 +76,7 @@ final class GuidedPlans implements PlanSource {
     /// @param kept the surveys of an earlier search of the same programs, which are not repeated
     GuidedPlans(Space space, List<Surveys.Finished> kept) {
         planner = new Planner(space);
-        rules = space.rules();
+        rules = space.rulesOfTries();
         generationEnd =
                 planner.application == null
                         ? assignFirstTries(kept)

@@ -51,7 +51,7 @@ final class ProbedTries {
     Scenario plan(int index, Space space, int nodes) {
         Scenario calm =
                 swarm.planPlainRun(nodes, Rng.of(space.base().seed(), index).seed())
-                        .withRules(space.rules());
+                        .withRules(space.rulesOfTries());
         Scenario probed =
                 new ProbePlanner(calm.with(calm.spec().with(space.faults(nodes)), calm.plan()))
                         .addProbes(

@@ -112,6 +112,14 @@ public record Space(
                                         .toList()));
     }
 
+    /// Returns the rules of its tries. Those of a store enable Java's assertions, but the variants of a plan keep that plan's choice.
+    RunRules rulesOfTries() {
+        boolean hasPrograms = base.cluster() != RunSpec.ClusterKind.SIM;
+        return around == null && hasPrograms && !isApplication(base)
+                ? rules.enablingAssertions()
+                : rules;
+    }
+
     TestedSystem system() {
         return base.cluster().running(Systems.named(base.system()).orElseThrow());
     }

@@ -1,5 +1,6 @@
 package dev.ordeal.virtual.agent;
 
+import dev.ordeal.virtual.agent.points.AssertionOptions;
 import dev.ordeal.virtual.world.Disk;
 import dev.ordeal.virtual.world.Node;
 import dev.ordeal.virtual.world.UndoneChanges;
@@ -51,6 +52,8 @@ public final class VirtualNode extends Node implements Executor {
     public @Nullable ClassLoader loader;
 
     private List<String> sharedClasses = List.of();
+
+    private List<String> assertionOptions = List.of();
 
     private KeptClasses classes = new KeptClasses(List.of());
     boolean isObserver;
@@ -122,6 +125,11 @@ public final class VirtualNode extends Node implements Executor {
         sharedClasses = packages.stream().map(each -> each + ".").toList();
     }
 
+    /// Gives its program options such as `-ea`.
+    public void setAssertionOptions(List<String> options) {
+        assertionOptions = List.copyOf(options);
+    }
+
     /// Lets its program use the classes that it had in an earlier run.
     public void reuse(KeptClasses kept) {
         classes = kept;
@@ -153,6 +161,7 @@ public final class VirtualNode extends Node implements Executor {
     private void run(List<Path> classPath, String program, String... arguments) {
         try {
             loader = classes.loader(classPath, sharedClasses);
+            AssertionOptions.apply(assertionOptions, loader);
             Thread.currentThread().setContextClassLoader(loader);
             Hooks.currentThread().setContextClassLoader(loader); // The one that the program sees.
             Method main = loader.loadClass(program).getMethod("main", String[].class);

@@ -158,10 +158,17 @@ public abstract class PublishedHost<T> implements NodeHost {
                     .forSettings()
                     .ifPresent(sink -> LaunchSecrets.report(written, inside, sink));
         }
-        Launch launch = Assertions.asking(adapt(node, written), inside);
+        Launch checking =
+                spec.selfChecks().enablesAssertions() ? enableAssertions(written) : written;
+        Launch launch = Assertions.asking(adapt(node, checking), inside);
         writeFiles(node, launch);
         companions.put(node, launch.companions());
         return launch;
+    }
+
+    /// Returns the launch with which a JVM checks its assertions.
+    protected Launch enableAssertions(Launch launch) {
+        return JvmAssertions.enable(launch);
     }
 
     /// Provides the files that a launch needs at the node's place, and returns the launch with the paths that they have there.

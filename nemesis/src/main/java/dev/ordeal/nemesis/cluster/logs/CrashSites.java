@@ -59,16 +59,26 @@ public record CrashSites(List<String> lines, Predicate<String> failures) {
                 traceOf(index)
                         .map(StackTrace::site)
                         .orElseGet(() -> new FailureSite("", LOGGED, "", line));
-        if (index < 0 || hasTrace(index)) {
+        if (hasTrace(index)) {
             return ofTrace;
+        }
+        return findReport(index)
+                .map(crash -> crash.site(LOGGED).withAlias(ofTrace))
+                .orElse(ofTrace);
+    }
+
+    /// Finds the report of a native crash or of a sanitizer that begins at a line.
+    ///
+    /// @param index negative if the line is not in this log
+    public Optional<NativeCrash> findReport(int index) {
+        if (index < 0) {
+            return Optional.empty();
         }
         return NativeCrash.findAll(
                         lines.subList(index, Math.min(lines.size(), index + TRACE_LINES)))
                 .stream()
                 .filter(crash -> crash.belongsTo(0))
-                .findFirst()
-                .map(crash -> crash.site(LOGGED).withAlias(ofTrace))
-                .orElse(ofTrace);
+                .findFirst();
     }
 
     /// Explains the node's end by its last native crash report, or else by its [LastWords] and its last stack trace.

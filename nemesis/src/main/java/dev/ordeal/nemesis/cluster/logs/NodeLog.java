@@ -89,7 +89,12 @@ public final class NodeLog {
                         || lines.get(at).isBlank())) {
             at--;
         }
-        int from = at < 0 ? lines.size() - LINES : at - LINES_BEFORE;
+        return around(lines, at);
+    }
+
+    /// Returns the lines around the one with this index; for a negative index, the last lines.
+    public static List<String> around(List<String> lines, int index) {
+        int from = index < 0 ? lines.size() - LINES : index - LINES_BEFORE;
         return IntStream.range(Math.max(0, from), lines.size())
                 .filter(line -> !isDeepFrame(lines, line))
                 .limit(LINES)

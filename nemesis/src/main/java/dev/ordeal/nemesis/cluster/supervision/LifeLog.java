@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.cluster.supervision;
 
 import dev.ordeal.checker.failure.FailureOutput;
 import dev.ordeal.checker.failure.NativeCrash;
+import dev.ordeal.checker.failure.SanitizerReports;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -50,6 +51,13 @@ final class LifeLog {
                         .orElse(count);
         remove(Math.min(count, report + KEPT_REPORT_LINES), count);
         remove(0, report);
+    }
+
+    /// Whether the line with this index begins a sanitizer's report whose rest is still to be expected.
+    boolean awaitsRestOfReport(int index, long nowNanos) {
+        return index >= 0
+                && nowNanos - readNanos.get(index) < CRASH_REPORT_NANOS
+                && SanitizerReports.isUnfinished(lines, index);
     }
 
     /// Finds the first line that is late enough to begin the crash report of a program that ends at this time.

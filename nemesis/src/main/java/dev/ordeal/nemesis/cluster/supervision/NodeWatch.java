@@ -8,6 +8,8 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.failure.FailureOutput;
 import dev.ordeal.checker.failure.FailureSite;
+import dev.ordeal.checker.failure.NativeCrash;
+import dev.ordeal.checker.failure.SanitizerReports;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Padding;
@@ -18,6 +20,7 @@ import dev.ordeal.nemesis.cluster.NodeHost;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
 import dev.ordeal.nemesis.cluster.RunThreads;
 import dev.ordeal.nemesis.cluster.ToolLog;
+import dev.ordeal.nemesis.cluster.logs.AssertionErrors;
 import dev.ordeal.nemesis.cluster.logs.AssertionFiles;
 import dev.ordeal.nemesis.cluster.logs.Assertions;
 import dev.ordeal.nemesis.cluster.logs.CrashSites;
@@ -84,14 +87,24 @@ public final class NodeWatch implements AutoCloseable {
     /// @param index of its line in the node's log; negative if it is in another log, or still incomplete
     /// @param shape the line without its numbers
     /// @param offers those that held when it was read
-    /// @param needsEnd whether it is no failure unless an end follows
+    /// @param site null if the lines of the log give it
     private record Pending(
             String line,
             int index,
             String shape,
             List<Offer> offers,
-            boolean needsEnd,
+            Form form,
+            @Nullable FailureSite site,
             long nanos) {}
+
+    /// How a line shows a failure.
+    private enum Form {
+        /// It is no failure unless an end follows.
+        MENTION,
+        FAILURE,
+        /// It begins the report of a sanitizer. Different reports have the same first line, so none may be dropped as a repetition.
+        SANITIZER_REPORT
+    }
 
     private final NodeHost host;
     private final ClusterSpec spec;
@@ -413,7 +426,7 @@ public final class NodeWatch implements AutoCloseable {
             }
             boolean back = running && now == Life.RUNNING && host.cameBack(node);
             if (!dead && !back) {
-                report(failure -> System.nanoTime() - failure.nanos > TO_END_NANOS);
+                report(this::isOutlived);
             }
             host.fetchLog(node, dead || back || wholeLog);
             read(dead);
@@ -445,6 +458,13 @@ public final class NodeWatch implements AutoCloseable {
             if (!exit.isEmpty()) {
                 tellEnd(exit);
             }
+        }
+
+        /// Whether the node has run for so long after a failure that this is no reason for an end.
+        private boolean isOutlived(Pending failure) {
+            long now = System.nanoTime();
+            return now - failure.nanos > TO_END_NANOS
+                    && !life.awaitsRestOfReport(failure.index, now);
         }
 
         private void tellEnd(String exit) {
@@ -562,6 +582,10 @@ public final class NodeWatch implements AutoCloseable {
             leader.read(node, pattern -> reports.matcher.find(pattern, line));
             invariants.read(node, line, reports.matcher).forEach(reports::broken);
             noteFailure(line, life.lines().size() - 1);
+            if (spec.selfChecks().countsAssertionErrors()) {
+                AssertionErrors.findAtEnd(life.lines(), line)
+                        .ifPresent(error -> noteAssertionError(error, line));
+            }
         }
 
         private boolean isFailure(String line) {
@@ -582,33 +606,62 @@ public final class NodeWatch implements AutoCloseable {
         }
 
         private void noteFailure(String line, int index) {
-            if (!isFailure(line)) {
-                return;
+            if (SanitizerReports.isFirstLine(line)) {
+                addPending(line, index, Form.SANITIZER_REPORT, null);
+            } else if (isFailure(line)) {
+                addPending(line, index, isCertainFailure(line) ? Form.FAILURE : Form.MENTION, null);
             }
+        }
+
+        /// @param lastLine the last line of the log in full
+        private void noteAssertionError(AssertionErrors.Found error, String lastLine) {
+            boolean isLast = error.index() == life.lines().size() - 1;
+            String line = isLast ? lastLine : life.lines().get(error.index());
+            String outermost = life.lines().get(error.outermostIndex());
+            boolean isPending =
+                    pending.stream()
+                            .anyMatch(it ->
+                                    it.form != Form.MENTION && it.index == error.outermostIndex());
+            if (reports.isAllowed(outermost)) {
+                reportAllowed(outermost);
+            } else if (!isPending) {
+                addPending(line, error.index(), Form.FAILURE, error.site());
+            }
+        }
+
+        private void reportAllowed(String shown) {
+            NodeFailed allowed =
+                    new NodeFailed(System.nanoTime(), node.name(), "", shown, List.of(), null);
+            reports.once(NUMBER.matcher(shown).replaceAll("N"), allowed.excusedBy(Excuse.ALLOWED));
+        }
+
+        private void addPending(String line, int index, Form form, @Nullable FailureSite site) {
             String shown = NodeLog.shown(line);
-            String shape = NUMBER.matcher(shown).replaceAll("N");
             if (reports.isAllowed(line)) {
-                NodeFailed allowed =
-                        new NodeFailed(System.nanoTime(), node.name(), "", shown, List.of(), null);
-                reports.once(shape, allowed.excusedBy(Excuse.ALLOWED));
+                reportAllowed(shown);
                 return;
             }
             List<Offer> offers = excuses.current();
             report(earlier -> !earlier.offers.equals(offers));
-            boolean needsEnd = !isCertainFailure(line);
-            if (needsEnd && NodeLog.isContinuation(shown) && !pending.isEmpty()) {
+            if (form == Form.MENTION && NodeLog.isContinuation(shown) && !pending.isEmpty()) {
                 return; // It is a part of the trace of the failure before it.
             }
             // Mere mentions must not crowd out a failure.
-            List<Pending> earlier = pending.stream().filter(it -> it.needsEnd == needsEnd).toList();
+            List<Pending> earlier = pending.stream().filter(it -> it.form == form).toList();
+            if (form == Form.SANITIZER_REPORT && earlier.size() == MAX_PENDING) {
+                report(earlier.getFirst()::equals);
+            }
+            String shape = NUMBER.matcher(shown).replaceAll("N");
             boolean isNew =
                     earlier.isEmpty()
+                            || form == Form.SANITIZER_REPORT
                             || (!NodeLog.isContinuation(shown)
                                     && earlier.size() < MAX_PENDING
                                     && earlier.stream().filter(it -> it.shape.equals(shape)).count()
                                             < MAX_ALIKE);
             if (isNew) {
-                pending.add(new Pending(shown, index, shape, offers, needsEnd, System.nanoTime()));
+                pending.add(
+                        new Pending(shown, index, shape, offers, form, site, System.nanoTime()));
             }
         }
 
@@ -620,14 +673,33 @@ public final class NodeWatch implements AutoCloseable {
         private void report(Predicate<Pending> isDue) {
             for (Pending due : pending.stream().filter(isDue).toList()) {
                 pending.remove(due);
-                FailureSite site = sites().ofLine(due.index, due.line);
-                NodeFailed failure = failure("", due.line, due.line, site);
-                reports.once(due.shape + site.frame(), excused(failure, grantForLine(due)));
+                FailureSite site =
+                        due.site != null ? due.site : sites().ofLine(due.index, due.line);
+                String reason = describe(due);
+                List<String> quoted =
+                        due.index < 0
+                                ? NodeLog.around(life.lines(), due.line)
+                                : NodeLog.around(life.lines(), due.index);
+                NodeFailed failure = failure("", reason, quoted, site);
+                reports.once(
+                        due.shape + site.frame(),
+                        reports.isAllowed(reason)
+                                ? failure.excusedBy(Excuse.ALLOWED)
+                                : excused(failure, grantForLine(due)));
             }
         }
 
+        /// Quotes the line of a failure. For a sanitizer's report it adds the functions, by which a user can allow that report alone.
+        private String describe(Pending failure) {
+            return failure.form == Form.SANITIZER_REPORT
+                    ? sites().findReport(failure.index)
+                            .map(NativeCrash::headline)
+                            .orElse(failure.line)
+                    : failure.line;
+        }
+
         private Optional<Granted> grantForLine(Pending logged) {
-            if (logged.needsEnd) {
+            if (logged.form == Form.MENTION) {
                 return Optional.of(new Granted(Excuse.KEPT_RUNNING, ""));
             }
             return NodeExcuses.grant(
@@ -668,27 +740,28 @@ public final class NodeWatch implements AutoCloseable {
                     permitted ? Optional.of(new Granted(Excuse.ALLOWED, "")) : grantForEnd(exit);
             boolean isExcusedByFault = !permitted && granted.isPresent();
             report(earlier ->
-                    (sites.hasTrace(earlier.index)
+                    ((earlier.form == Form.SANITIZER_REPORT || sites.hasTrace(earlier.index))
                                     && !end.isInReport().test(earlier.index)
                                     && !sites.ofLine(earlier.index, earlier.line)
                                             .equals(end.site()))
                             || (isExcusedByFault && grantForLine(earlier).isEmpty()));
             pending.clear();
-            listener.accept(
-                    excused(failure(exit, end.reason(), end.firstLine(), end.site()), granted));
+            List<String> quoted = NodeLog.around(life.lines(), end.firstLine());
+            listener.accept(excused(failure(exit, end.reason(), quoted, end.site()), granted));
         }
 
         private CrashSites sites() {
             return new CrashSites(life.lines(), this::isFailure);
         }
 
-        private NodeFailed failure(String exit, String reason, String firstLine, FailureSite site) {
+        private NodeFailed failure(
+                String exit, String reason, List<String> quoted, FailureSite site) {
             return new NodeFailed(
                     System.nanoTime(),
                     node.name(),
                     exit,
                     withRemarks(reason),
-                    NodeLog.around(life.lines(), firstLine),
+                    quoted,
                     site.in(spec.services().of(node).name()));
         }
     }

@@ -58,6 +58,9 @@ public final class JvmEquipment implements Equipment {
             return List.of();
         }
         List<String> options = new ArrayList<>(properties);
+        if (AssertionOptions.areDisabledBy(program::variable)) {
+            options.remove(AssertionOptions.ENABLE);
+        }
         if (compilesInForeground) {
             options.add(FOREGROUND_COMPILATION);
             if (hasFile(program, "lib/modules")) {
