@@ -53,8 +53,8 @@ final class RaceReports {
         Matcher head = isGo ? ofGo : ofSanitizer;
         List<String> body = readBody(lines, start, head.start());
         List<Call> calls = findInnermostCalls(body, isGo);
-        String functions = join(calls.stream().map(call -> call.frame().inWords()));
-        String places = join(calls.stream().map(Call::inWords));
+        String functions = joinSorted(calls.stream().map(call -> call.frame().inWords()));
+        String places = joinSorted(calls.stream().map(Call::inWords));
         return Optional.of(
                 new CrashMessage(
                         Kind.RACE,
@@ -133,7 +133,7 @@ final class RaceReports {
         return frame.file().isEmpty() && WRAPPER.matcher(frame.function()).matches();
     }
 
-    private static String join(Stream<String> names) {
+    private static String joinSorted(Stream<String> names) {
         return names.distinct().sorted().collect(joining(" and "));
     }
 }

@@ -119,8 +119,10 @@ public final class TrialRun {
         options.add("-D" + PROPERTY + "=true");
         SimulatedJvm jvm = SimulatedJvm.start(options);
         Cancellation.Registration stop = cancellation.onCancel(jvm::kill);
+        StartLimit limit = StartLimit.watch(jvm, plan);
         try (jvm;
-                stop) {
+                stop;
+                limit) {
             var _ = jvm.attempt(plan);
             Folders.move(jvm.lastTry().nodes(), nodes);
             RecordedSecrets.register(nodes);
@@ -135,6 +137,8 @@ public final class TrialRun {
                     report.entries(),
                     report.checks(),
                     report.failure().replace(jvm.lastTry().nodes().toString(), nodes.toString()));
+        } catch (ClusterException e) {
+            throw limit.whyExceeded().map(why -> new ClusterException(why, e)).orElse(e);
         }
     }
 

@@ -96,7 +96,7 @@ public final class AssertionErrors {
     private static OptionalInt findErrorLine(List<String> lines, int last) {
         String line = lines.get(last);
         if (line.contains(NAME)
-                && PYTHON_ERROR.matcher(getPlain(lines, last)).lookingAt()
+                && PYTHON_ERROR.matcher(stripColours(line)).lookingAt()
                 && followsPythonFrame(lines, last)) {
             return OptionalInt.of(last);
         }
@@ -104,7 +104,7 @@ public final class AssertionErrors {
             return OptionalInt.empty();
         }
         for (int i = last - 1; i >= Math.max(0, last - MAX_MESSAGE_LINES); i--) {
-            String above = getPlain(lines, i);
+            String above = stripColours(lines.get(i));
             if (isFrame(above)) {
                 break;
             }
@@ -120,8 +120,8 @@ public final class AssertionErrors {
         return OptionalInt.empty();
     }
 
-    private static String getPlain(List<String> lines, int index) {
-        return NodeLog.withoutColours(lines.get(index)).stripTrailing();
+    private static String stripColours(String line) {
+        return NodeLog.withoutColours(line).stripTrailing();
     }
 
     private static boolean isFrame(String line) {

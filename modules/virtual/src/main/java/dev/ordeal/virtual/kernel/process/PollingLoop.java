@@ -21,6 +21,7 @@ final class PollingLoop {
 
     private static final long CHECK_STEP_NANOS = 20;
 
+    /// The errors with which a call says that what the thread waits for has not happened yet.
     private static final Set<Result> NOT_YET =
             Set.of(Errno.EAGAIN, Errno.ETIMEDOUT, Errno.ENOENT, Errno.ECONNREFUSED);
 
@@ -40,7 +41,7 @@ final class PollingLoop {
         return Math.max(countPoll(call, answer), countCheck(call, answer));
     }
 
-    /// Returns the pause that the checks so far call for.
+    /// Counts the call if it only checks for something, and returns the pause that is due after so many checks.
     private long countCheck(SystemCall call, Result answer) {
         switch (call) {
             case CLOCK_GETTIME, GETTIMEOFDAY, TIME -> {
@@ -53,7 +54,7 @@ final class PollingLoop {
         return Math.clamp((checks - CHECKS_WITHOUT_PAUSE) * CHECK_STEP_NANOS, 0, MAX_PAUSE_NANOS);
     }
 
-    /// Returns the pause that the polls so far call for.
+    /// Counts the call if it is a poll, and returns the pause that is due after so many polls.
     private long countPoll(SystemCall call, Result answer) {
         switch (call) {
             case EPOLL_WAIT, EPOLL_PWAIT, EPOLL_PWAIT2, POLL, PPOLL, SELECT, PSELECT6 -> {
