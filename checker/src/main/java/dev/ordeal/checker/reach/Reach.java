@@ -142,7 +142,8 @@ public final class Reach {
     private Optional<Obstacle> whyNotFelt(StrikeRecord strike) {
         if (!strike.effective()) {
             return Optional.of(
-                    Obstacle.notFelt("its probe saw no effect (%.200s)".formatted(strike.probe())));
+                    Obstacle.notFelt(
+                            "Ordeal measured no effect (%.200s)".formatted(strike.probe())));
         }
         if (strike.endedNanos() == Long.MAX_VALUE && !strike.links().isEmpty()) {
             return Optional.of(Obstacle.notFelt("the record ends before it was lifted"));
@@ -383,6 +384,6 @@ public final class Reach {
                 .filter(skip -> fault.includes(skip.fault().kind(), skip.fault().variant()))
                 .map(FaultSkipped::reason)
                 .min(Comparator.comparing(FaultSkipped.LOAD_OVER::equals))
-                .orElse("no strike was planned in so short a time");
+                .orElse("the run was too short to plan one");
     }
 }

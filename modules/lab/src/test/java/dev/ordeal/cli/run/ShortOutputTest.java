@@ -1,17 +1,21 @@
 package dev.ordeal.cli.run;
 
+import static dev.ordeal.testing.Installed.assumePrograms;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.cli.Main;
 import dev.ordeal.cli.terminal.Output;
 import dev.ordeal.results.report.text.BriefLines;
+import dev.ordeal.search.guided.ExploredStore;
+import dev.ordeal.virtual.kernel.Requirements;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
@@ -21,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 @DisabledIfEnvironmentVariable(named = "ORDEAL_VERBOSE", matches = "1")
 final class ShortOutputTest {
     private static final String RUN = "run register --cluster sim --nodes 3 --time 2s --rate 20";
-    private static final String PROGRESS = ".* ok \\d+ +failed \\d+.*|.* seeds done";
+    private static final String PROGRESS =
+            ".* ok \\d+ +failed \\d+.*|.* seeds done|\\d+ tr\\w+ \\(simulated.*";
     private static final int MAX_LINES = 15;
 
     @TempDir Path results;
@@ -115,6 +120,23 @@ final class ShortOutputTest {
         assertThat(String.join("\n", lines))
                 .containsSubsequence("seed 1: violated: ", "Evidence", "report: ");
         assertThat(lines.getLast()).startsWith("VIOLATED: ").contains("1 violated");
+    }
+
+    @Test
+    @Tag("nightly")
+    void aSearchSaysWhatItHasLeftOut(@TempDir Path folder) throws IOException {
+        assumePrograms("python3");
+        Requirements.whyNot().ifPresent(Assumptions::abort);
+        Path system = ExploredStore.in(folder, "settings: {SAVE: [rename]}");
+
+        List<String> lines =
+                ordeal(2, "explore register --rate 20 --seed 1 --tries 1 --system " + system);
+
+        assertIsShort(lines, "UNDECIDED: ");
+        assertThat(String.join("\n", lines))
+                .containsSubsequence(
+                        "Tries: 1 ", "Not tried at all: ", "search report: ", "to resume: ")
+                .doesNotContain("System calls");
     }
 
     @Test

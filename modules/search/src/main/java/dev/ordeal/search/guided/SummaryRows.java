@@ -103,23 +103,23 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
         }
         String progress = progress(bounds);
         if (!progress.isEmpty()) {
-            lines.add("Tested so far: " + progress);
+            lines.add("Tested: " + progress);
         }
         listHidden().forEach(lines::add);
         lines.addSome(listUnconfirmed(), 2, "unconfirmed finding%s");
         if (!summary.discoveries().isEmpty()) {
             return;
         }
-        lines.addSome(List.of(describeFaults()), 2, "list%s of the injected faults");
-        lines.addSome(notTried().stream().toList(), 2, "list%s of what was not tried");
-        lines.addSome(
+        List<String> limits =
                 Stream.concat(
                                 summary.account().findBound().stream(),
                                 summary.boundsOfTries().stream())
                         .map(Bound::toLine)
-                        .toList(),
-                2,
-                BriefLines.BOUNDS);
+                        .toList();
+        int linesPerList = limits.isEmpty() ? 2 : 1;
+        lines.addSome(List.of(describeFaults()), linesPerList, "list%s of the injected faults");
+        lines.addSome(notTried().stream().toList(), linesPerList, "list%s of what was not tried");
+        lines.addSome(limits, 2, BriefLines.BOUNDS);
         lines.count(bounds.faultsOff().size(), "kind%s of fault left off");
         lines.count(
                 Collections.frequency(summary.milestones().values(), false),
@@ -148,7 +148,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                 .toList();
     }
 
-    /// `12 of 40 races, 31 of 164 planned faults; the rest needs about 5m`; empty if the search has no experiments.
+    /// `12 of 40 races, 31 of 164 planned faults; about 5m to go`; empty if the search has no experiments.
     static String progress(SearchBounds bounds) {
         List<String> parts = new ArrayList<>();
         for (Kind kind : KINDS) {
@@ -165,7 +165,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
         return parts.isEmpty()
                 ? ""
                 : String.join(", ", parts)
-                        + timeLeft(bounds).map("; the rest needs about "::concat).orElse("");
+                        + timeLeft(bounds).map("; about %s to go"::formatted).orElse("");
     }
 
     static String heading(Kind kind) {

@@ -194,8 +194,13 @@ public final class Findings {
     public static List<String> figures(Finding finding) {
         return finding.details().figures().entrySet().stream()
                 .filter(e -> e.getValue() instanceof Number)
-                .map(e -> figure(e.getKey(), (Number) e.getValue()))
+                .map(e -> figure(nameFigure(finding, e.getKey()), (Number) e.getValue()))
                 .toList();
+    }
+
+    /// The verdict of a run stores the number of its failed operations under the key `refused`, but that includes errors.
+    private static String nameFigure(Finding finding, String key) {
+        return key.equals("refused") && !finding.isAboutAPromise() ? "failed" : key;
     }
 
     public static Map<String, Object> rest(Finding finding) {

@@ -72,7 +72,11 @@ public record MistakeTable(List<Row> rows) {
         }
         if (tested.unmet() == null) {
             return new Row(
-                    "?", mistake, "no opportunity", "the run gave it no chance to show", false);
+                    "?",
+                    mistake,
+                    "no opportunity",
+                    "the run reached no situation that would show it",
+                    false);
         }
         String whyNot = tested.unmet().whyNot();
         String advice = tested.advice();

@@ -69,7 +69,7 @@ public final class RunEnding {
         lines.addSome(
                 untested.stream().map("  "::concat).toList(),
                 maxLines,
-                "more way%s to test the others");
+                "more reason%s why mistakes were not tested");
     }
 
     /// Formats faults that took effect, as in `8 faults (5 partition, 2 kill, 1 pause)`.
