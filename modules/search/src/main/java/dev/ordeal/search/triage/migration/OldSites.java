@@ -16,10 +16,12 @@ import java.util.stream.Stream;
 final class OldSites {
     private OldSites() {}
 
-    /// 0.3.0 named no caller of a function that wraps a library.
+    /// 0.3.0 named no caller of a function that wraps a library. Nor did 0.7.0 name [the second function of a race][#ofOneAccess].
     static Stream<FailureSite> withoutCaller(Finding finding, Evidence evidence) {
-        return siteOfFailure(finding, evidence)
-                .map(site -> withFrame(site, site.frame().split(", called from ", 2)[0]));
+        return Stream.concat(
+                siteOfFailure(finding, evidence)
+                        .map(site -> withFrame(site, site.frame().split(", called from ", 2)[0])),
+                ofOneAccess(finding, evidence));
     }
 
     /// 0.3.0 read no trace within a JSON log line, and took the whole line for the message.
@@ -63,6 +65,15 @@ final class OldSites {
     /// 0.6.0 read no reports of native crashes, and named such a crash by the last lines of its log.
     static Stream<FailureSite> ofLastWords(Evidence evidence) {
         return Stream.ofNullable(evidence.site()).flatMap(site -> Stream.ofNullable(site.alias()));
+    }
+
+    /// 0.7.0 named a race by the access that its report has first, which may be either.
+    private static Stream<FailureSite> ofOneAccess(Finding finding, Evidence evidence) {
+        return siteOfFailure(finding, evidence)
+                .filter(site -> List.of("data race", "lock-order-inversion").contains(site.error()))
+                .flatMap(site ->
+                        Stream.of(site.frame().split(" and "))
+                                .map(access -> withFrame(site, access)));
     }
 
     /// The site of a crash or a failed test; none for the serial check, whose frame is a field.
