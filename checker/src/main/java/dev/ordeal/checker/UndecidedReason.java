@@ -32,6 +32,9 @@ public enum UndecidedReason {
     /// No operation of some kind succeeded, and the run lacks nothing else. A search may have seen that kind succeed in another try.
     KIND_NEVER_SUCCEEDED,
 
+    /// The user's pace ended each fault before its probe was done, so the run can only be decided without `--pace`.
+    FAULTS_TOO_SHORT,
+
     /// The check found nothing, but something has [weakened][Finding#withDoubt] it so much that it may have missed a violation.
     WEAKENED,
 

@@ -114,6 +114,9 @@ public sealed interface NemesisEvent {
         /// The load lasted longer than planned, because faults were late.
         public static final String LATE = "faults were late";
 
+        /// The load has waited for its required faults for as long as it may.
+        public static final String TOO_SLOW = "the required faults took too long";
+
         /// A signal such as Ctrl-C ended the load.
         public static final String INTERRUPTED = "interrupted";
 
@@ -125,7 +128,7 @@ public sealed interface NemesisEvent {
         }
 
         public boolean isEarly() {
-            return !reason.equals(ON_TIME) && !reason.equals(LATE);
+            return !reason.equals(ON_TIME) && !reason.equals(LATE) && !reason.equals(TOO_SLOW);
         }
 
         /// The note about it for readers of the verdict; empty if there is none.

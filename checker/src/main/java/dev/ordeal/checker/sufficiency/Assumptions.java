@@ -6,7 +6,6 @@ import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.events.Interruption;
-import dev.ordeal.checker.events.Overload;
 import dev.ordeal.checker.events.RefusedFinalReads;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
@@ -84,8 +83,16 @@ public final class Assumptions {
             finding = finding.because(UndecidedReason.KIND_NEVER_SUCCEEDED);
         } else if (gaps.size() == 1 && gaps.getFirst() instanceof Gap.Unanswered) {
             finding = finding.because(UndecidedReason.MOSTLY_SILENT);
+        } else if (!gaps.isEmpty() && isDueToPace(gaps.getFirst())) {
+            finding = finding.because(UndecidedReason.FAULTS_TOO_SHORT);
         }
         return findDoubt(rule).map(finding::withDoubt).orElse(finding).withBounds(listBounds(rule));
+    }
+
+    private boolean isDueToPace(Gap gap) {
+        return gap instanceof Gap.NoOpportunity lack
+                && lack.reason() == Gap.NoOpportunity.Reason.FAULTS_TOO_SHORT
+                && !Circumstances.of(history).isLoadCut();
     }
 
     /// Finds what keeps a run without gaps from being valid.
@@ -151,13 +158,13 @@ public final class Assumptions {
         if (gaps.isEmpty()) {
             return new Finding(NAME, new Verdict.Valid(describeRun(isolationNanos)), figures());
         }
-        Overload overload = Overload.in(history).orElse(null);
+        Circumstances circumstances = Circumstances.of(history);
         List<String> sentences = new ArrayList<>();
         if (history.size() > 0 && load.filter(LoadEnded::wasInterrupted).isPresent()) {
             sentences.add(
                     "the run was interrupted before each kind of operation and fault was tested");
         }
-        gaps.forEach(gap -> sentences.add(GapSentences.describe(gap, overload)));
+        gaps.forEach(gap -> sentences.add(GapSentences.describe(gap, circumstances)));
         Finding finding = new Finding(NAME, new Verdict.Undecided(sentences.getFirst()), figures());
         return sentences.size() == 1 ? finding : finding.withFigure(GAPS, List.copyOf(sentences));
     }

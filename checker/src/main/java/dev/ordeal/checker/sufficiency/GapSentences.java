@@ -10,6 +10,7 @@ import dev.ordeal.checker.reach.Obstacle;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.checker.reach.RequestedFault;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -30,18 +31,21 @@ final class GapSentences {
 
     private GapSentences() {}
 
-    /// @param overload null unless the machine was overloaded, which is then the first thing to change
-    static String describe(Gap gap, @Nullable Overload overload) {
+    /// Describes a gap, with the advice that its circumstances call for. An overload of the machine is the first thing to change.
+    static String describe(Gap gap, Circumstances circumstances) {
+        Optional<String> unfinished =
+                nameUnfinishedWork(gap).filter(work -> circumstances.isLoadCut());
+        if (unfinished.isPresent()) {
+            return blameEndOfLoad(unfinished.get(), circumstances.loadEnd());
+        }
+        Overload overload = circumstances.overload();
         return switch (gap) {
             case Gap.NoOperations() -> "there is no operation in the history";
             case Gap.LoadFailed(String problem) -> join(problem, "");
             case Gap.TooFewOperations(int completed, int minimum) ->
                     join(
-                            "only %s operations completed, at least %s are needed"
-                                    .formatted(completed, minimum),
-                            overload == null
-                                    ? "use a longer --time or a higher --rate"
-                                    : "use a longer --time");
+                            describeShortfall(completed, minimum),
+                            adviseOnFewOperations(circumstances));
             case Gap.KindNeverSucceeded kind -> describe(kind);
             case Gap.Unanswered(Obstacle obstacle) -> describe("", obstacle, overload);
             case Gap.FaultsMissed missed ->
@@ -64,12 +68,61 @@ final class GapSentences {
             case Gap.RetiredKeysUnread(long read, long retired) ->
                     "only %s of %s retired keys were read back at the end, so it is unknown whether old data is still there"
                             .formatted(read, retired);
-            case Gap.NoOpportunity lack -> describe(lack, overload);
+            case Gap.NoOpportunity lack -> describe(lack, circumstances);
         };
     }
 
+    /// Names what the run lacks if the rest of its load could have supplied that; empty for other gaps.
+    private static Optional<String> nameUnfinishedWork(Gap gap) {
+        if (gap instanceof Gap.TooFewOperations(int completed, int minimum)) {
+            return Optional.of(describeShortfall(completed, minimum));
+        }
+        if (gap instanceof Gap.FaultsMissed missed
+                && missed.obstacle().cause() == Obstacle.Cause.NOT_FELT) {
+            return Optional.of(joinNames(missed) + " never took effect");
+        }
+        if (gap instanceof Gap.NoOpportunity lack
+                && lack.mistake().needsStrike()
+                && (lack.reason() == Gap.NoOpportunity.Reason.PROBE_FAILED
+                        || lack.reason() == Gap.NoOpportunity.Reason.FAULTS_TOO_SHORT)) {
+            return Optional.of("not tested whether " + lack.mistake().words());
+        }
+        return Optional.empty();
+    }
+
+    private static String blameEndOfLoad(String problem, Circumstances.LoadEnd end) {
+        return switch (end) {
+            case ABORTED ->
+                    join(problem + ", and the run was cut short", "run it again, to its end");
+            case STOPPED -> join(problem + ", and the load was stopped early", "");
+            case TOO_SLOW ->
+                    join(
+                            problem + ", and the faults took too long",
+                            "a longer --start-timeout gives them more time");
+            case COMPLETE -> join(problem, "");
+        };
+    }
+
+    private static String describeShortfall(int completed, int minimum) {
+        return "only %s operations completed, at least %s are needed".formatted(completed, minimum);
+    }
+
+    /// More operations do not help if they fail like the others.
+    private static String adviseOnFewOperations(Circumstances circumstances) {
+        if (circumstances.hasMostlyFailures()) {
+            return "most operations failed, so read their errors in the report";
+        }
+        return circumstances.overload() == null
+                ? "use a longer --time or a higher --rate"
+                : "use a longer --time";
+    }
+
+    private static String joinNames(Gap.FaultsMissed missed) {
+        return missed.faults().stream().map(RequestedFault::name).collect(joining(", "));
+    }
+
     private static String introduce(Gap.FaultsMissed missed) {
-        String names = missed.faults().stream().map(RequestedFault::name).collect(joining(", "));
+        String names = joinNames(missed);
         boolean isOne = missed.faults().size() == 1;
         if (missed.obstacle().cause() == Obstacle.Cause.NOT_FELT) {
             return names + (isOne ? " was" : " were") + " requested, but never took effect: ";
@@ -94,7 +147,8 @@ final class GapSentences {
                 overload != null && mayBeDueToLoad ? overload.advice() : obstacle.advice());
     }
 
-    private static String describe(Gap.NoOpportunity lack, @Nullable Overload overload) {
+    private static String describe(Gap.NoOpportunity lack, Circumstances circumstances) {
+        Overload overload = circumstances.overload();
         String untested = "not tested whether " + lack.mistake().words();
         return switch (lack.reason()) {
             case FAULTS_TOO_SHORT ->
@@ -116,7 +170,9 @@ final class GapSentences {
             case PROBE_FAILED ->
                     join(
                             untested + explainProbe(lack.mistake()),
-                            overload == null ? advise(lack.mistake()) : overload.advice());
+                            overload == null
+                                    ? advise(lack.mistake(), circumstances)
+                                    : overload.advice());
         };
     }
 
@@ -129,11 +185,14 @@ final class GapSentences {
                 : ", because the request that tests it got no answer";
     }
 
-    private static String advise(Mistake mistake) {
+    private static String advise(Mistake mistake, Circumstances circumstances) {
         if (REFUSED_CONDITIONS.contains(mistake)) {
             return "if it did, list its answer under  refused:";
         }
-        return mistake.needsStrike() ? "use a longer --time" : "use a longer --timeout";
+        // The run has repeated the probe by itself, so a longer load cannot help.
+        return mistake.needsStrike() && !circumstances.hasSlowAnswers()
+                ? "read the nodes' logs"
+                : "use a longer --timeout";
     }
 
     /// Joins a problem and its advice. If they are too long, the problem is cut, because it ends with a quoted error.

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.session;
 
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
@@ -51,8 +52,11 @@ public final class NextSteps {
     static NextStep runAgain(String command, Judgement judgement) {
         Matcher pace = PACE.matcher(command);
         boolean isPaceToBlame =
-                judgement.verdict() instanceof Verdict.Undecided undecided
-                        && undecided.sentence().contains("leave out --pace");
+                judgement.verdict() instanceof Verdict.Undecided
+                        && judgement.findings().stream()
+                                .anyMatch(finding ->
+                                        finding.isUndecidedBecause(
+                                                UndecidedReason.FAULTS_TOO_SHORT));
         return isPaceToBlame && pace.find()
                 ? new NextStep("to run it without --pace", pace.replaceFirst(""))
                 : new NextStep(TO_REPEAT, command);
