@@ -11,14 +11,30 @@ import java.util.TreeMap;
 ///
 /// @param waitingPercent of the time in which the runner had work to do, the part in which it waited for a CPU
 /// @param rate the operations per second that fit the share of the CPUs which the run got
-public record Overload(long waitingPercent, long rate) {
+/// @param hasChosenRate whether the run has fitted its rate to the CPUs by itself, so that its load is not what took them
+public record Overload(long waitingPercent, long rate, boolean hasChosenRate) {
     private static final String EVENT = "overloaded";
+
+    public Overload(long waitingPercent, long rate) {
+        this(waitingPercent, rate, false);
+    }
+
+    public Overload despiteChosenRate() {
+        return new Overload(waitingPercent, rate, true);
+    }
 
     public NemesisEvent toEvent(long timeNanos) {
         return new NemesisEvent.Foreign(
                 timeNanos,
                 EVENT,
-                new TreeMap<>(Map.of("waitingPercent", waitingPercent, "rate", rate)));
+                new TreeMap<>(
+                        Map.of(
+                                "waitingPercent",
+                                waitingPercent,
+                                "rate",
+                                rate,
+                                "hasChosenRate",
+                                hasChosenRate)));
     }
 
     public static Optional<Overload> in(History history) {
@@ -27,7 +43,11 @@ public record Overload(long waitingPercent, long rate) {
                     && foreign.f().equals(EVENT)
                     && foreign.value().get("waitingPercent") instanceof Number waiting
                     && foreign.value().get("rate") instanceof Number lowerRate) {
-                return Optional.of(new Overload(waiting.longValue(), lowerRate.longValue()));
+                return Optional.of(
+                        new Overload(
+                                waiting.longValue(),
+                                lowerRate.longValue(),
+                                Boolean.TRUE.equals(foreign.value().get("hasChosenRate"))));
             }
         }
         return Optional.empty();
@@ -35,14 +55,18 @@ public record Overload(long waitingPercent, long rate) {
 
     /// What to change, as the end of an undecided verdict.
     public String advice() {
-        return "the machine was overloaded, so try --rate " + rate;
+        return hasChosenRate
+                ? "the machine was overloaded, so run it when that is less busy"
+                : "the machine was overloaded, so try --rate " + rate;
     }
 
     public String sentence() {
         return String.format(
                 Locale.ROOT,
-                "the machine was overloaded, and Ordeal spent %d %% of its working time waiting for a CPU: to lighten the load, use --rate %d",
+                "the machine was overloaded, and Ordeal spent %d %% of its working time waiting for a CPU%s",
                 waitingPercent,
-                rate);
+                hasChosenRate
+                        ? ", although it had lowered its rate"
+                        : ": to lighten the load, use --rate " + rate);
     }
 }

@@ -262,6 +262,16 @@ public interface Cluster extends AutoCloseable {
                 pattern);
     }
 
+    /// What the cluster waits for at the moment, such as a node that starts; empty if nothing.
+    default Optional<Wait> findWait() {
+        return Optional.empty();
+    }
+
+    /// The nodes that have ended by themselves, and that nothing but a [#restart] starts again.
+    default Set<NodeId> failed() {
+        return Set.of();
+    }
+
     /// Starts the nodes again that ended by themselves, as their operator would. Completes when they are ready.
     default CompletableFuture<Void> restart() {
         return CompletableFuture.completedFuture(null);

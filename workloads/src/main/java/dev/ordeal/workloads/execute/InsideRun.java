@@ -20,7 +20,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /// The program that carries out a run in virtual time. It is a process of the same simulation as its nodes, so that clients, faults and
@@ -89,14 +88,8 @@ final class InsideRun {
     /// In every run, also if nobody watches: a run must make the same steps either way.
     private static void tellProgress(EventLoop loop, Runner runner, LiveCluster nodes) {
         Progress progress = runner.progress();
-        Optional<String> awaited = nodes.waitsFor();
-        boolean awaitsNodes = progress.phase() == RunPhase.START || awaited.isPresent();
-        String restarts =
-                progress.phase() == RunPhase.START
-                        ? ""
-                        : awaited.map("  waiting for "::concat).orElse("");
-        String state = progress.inWords(awaited) + restarts;
-        System.out.println(PROGRESS + loop.nanos() + " " + awaitsNodes + " " + state);
+        boolean awaitsNodes = progress.phase() == RunPhase.START || nodes.waitsFor().isPresent();
+        System.out.println(PROGRESS + loop.nanos() + " " + awaitsNodes + " " + progress.inWords());
         Runnable next = () -> tellProgress(loop, runner, nodes);
         if (nodes.sleepsWhenIdle()) {
             IdlePolling.afterProgress(Duration.ofNanos(PROGRESS_NANOS), () -> loop.after(0, next));

@@ -101,7 +101,7 @@ record RealExecutor(Cancellation cancellation) implements Executor {
 
     /// Closes the cluster. A failure is only a warning, because the record is complete and can still be judged.
     private static void closeCluster(Cluster cluster, Session session) {
-        try {
+        try (var _ = new ProgressTicker(session, "stopping the nodes")) {
             cluster.close();
         } catch (RuntimeException e) {
             new ToolLog(RealExecutor.class).warn("the clean-up failed", e);

@@ -127,7 +127,7 @@ public final class Session {
     }
 
     void showProgress(String line) {
-        options.listeners().progress().accept(line);
+        options.listeners().progress().accept(Secrets.KNOWN.masked(line));
     }
 
     public RunDirectory directory() {
@@ -211,8 +211,7 @@ public final class Session {
                             Patience.of(scenario).ofPrograms().isZero()
                                     ? null
                                     : draft -> UserChecks.runPrograms(directory, draft::writeTo));
-            Runnable stopWatching =
-                    options.listeners().watcher().watch(time, runner, this::describeWait);
+            Runnable stopWatching = options.listeners().watcher().watch(time, runner);
             try {
                 driver.accept(runner);
             } finally {
@@ -269,12 +268,6 @@ public final class Session {
     RuntimeException explainFailedStart(RuntimeException failure) {
         TestedSystem started = system;
         return started == null ? failure : StartAdvice.addTo(failure, started);
-    }
-
-    /// Returns what the start is waiting for besides the nodes, for the progress line.
-    private Optional<String> describeWait() {
-        TestedSystem started = system;
-        return started == null ? Optional.empty() : started.waitsFor();
     }
 
     ClusterSpec clusterSpec() {

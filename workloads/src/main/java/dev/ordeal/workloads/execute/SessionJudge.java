@@ -43,8 +43,15 @@ record SessionJudge(Session session, Cancellation cancellation) {
     }
 
     private JudgedRun judgeWithin(Bounds bounds) {
-        return session.options().output().writesReports()
-                ? JudgedRun.run(session.directory(), null, new Judge(), bounds)
-                : JudgedRun.withoutReports(session.directory(), new Judge(), bounds);
+        // A check has its time once to decide, and once more to replay its witness.
+        Duration limit = bounds.time().multipliedBy(2).plus(bounds.explainTime());
+        String step =
+                "checking the history (at most %s s of CPU for each check)"
+                        .formatted(limit.toSeconds());
+        try (var _ = new ProgressTicker(session, step)) {
+            return session.options().output().writesReports()
+                    ? JudgedRun.run(session.directory(), null, new Judge(), bounds)
+                    : JudgedRun.withoutReports(session.directory(), new Judge(), bounds);
+        }
     }
 }

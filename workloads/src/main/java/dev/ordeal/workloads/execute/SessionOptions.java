@@ -11,11 +11,9 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.Runner;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.Program;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// How a [Session] runs its plan. Start with [#DEFAULT], and change what you need:
@@ -37,7 +35,7 @@ public record SessionOptions(Purpose purpose, Setup setup, Output output, Listen
                             directory -> Program.command("replay", directory.plan()),
                             /* writesReports= */ true,
                             /* updatesSite= */ true),
-                    new Listeners(note -> {}, line -> {}, (time, runner, waitsFor) -> () -> {}));
+                    new Listeners(note -> {}, line -> {}, (time, runner) -> () -> {}));
 
     /// What the run is for.
     ///
@@ -73,7 +71,7 @@ public record SessionOptions(Purpose purpose, Setup setup, Output output, Listen
     /// Who hears of the run while it lasts. They may be called on any thread.
     ///
     /// @param notes receives sentences for the user
-    /// @param progress receives the progress of a run in virtual time, a line each second
+    /// @param progress receives a line each second: the progress of a run in virtual time, and of the steps after any run
     /// @param watcher follows the progress of other runs
     public record Listeners(Consumer<String> notes, Consumer<String> progress, Watcher watcher) {}
 
@@ -92,9 +90,7 @@ public record SessionOptions(Purpose purpose, Setup setup, Output output, Listen
 
     public interface Watcher {
         /// Begins to watch a run, and returns how to end that.
-        ///
-        /// @param waitsFor tells what the start waits for, if not for the nodes
-        Runnable watch(Drive time, Runner runner, Supplier<Optional<String>> waitsFor);
+        Runnable watch(Drive time, Runner runner);
     }
 
     /// Makes this run one of a search with several seeds: it may lack some of the kinds of faults. The search asks for each

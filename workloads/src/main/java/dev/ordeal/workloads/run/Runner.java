@@ -14,8 +14,9 @@ import dev.ordeal.nemesis.cluster.Breach;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.cluster.Wait;
+import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.fault.Strike;
-import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.clients.Clients;
 import dev.ordeal.workloads.run.control.RunException;
@@ -26,7 +27,6 @@ import dev.ordeal.workloads.run.load.ExternalClients;
 import dev.ordeal.workloads.run.load.ExternalLoad;
 import dev.ordeal.workloads.run.load.Healing;
 import dev.ordeal.workloads.run.load.Load;
-import dev.ordeal.workloads.run.load.RateControl;
 import dev.ordeal.workloads.run.load.Timetable;
 import dev.ordeal.workloads.run.load.Traffic;
 import dev.ordeal.workloads.run.probes.Probes;
@@ -108,7 +108,7 @@ public final class Runner {
         readiness = new Readiness(scenario, cluster, clients, recorder, leaders);
         keys = new RunKeys(scenario, cluster, clients, recorder, readiness);
         healing = new Healing(scenario, cluster, clients, recorder, readiness, keys, checkPrograms);
-        traffic = new Traffic(scenario, scheduler, clients, keys, readiness, healing);
+        traffic = new Traffic(scenario, cluster, clients, keys, readiness, healing);
         probes =
                 new Probes(
                         scenario, cluster, recorder, clients, keys, traffic.recoveryWait(), stop);
@@ -152,10 +152,19 @@ public final class Runner {
                         .thenCompose(chosen -> readiness.runOpeningOperations())
                         .thenCompose(opened -> readiness.awaitFirstAnswers())
                         .thenCompose(answered -> cluster.awaitStableStart())
-                        .thenCompose(stable -> keys.prepare())
-                        .thenCompose(prepared -> clients.openIfSlow())
-                        .thenCompose(opened -> probes.runBeforeLoad())
+                        .thenCompose(
+                                stable -> trackSetup("the keys to be prepared", keys.prepare()))
+                        .thenCompose(prepared ->
+                                trackSetup("the clients to connect", clients.openIfSlow()))
+                        .thenCompose(opened ->
+                                trackSetup("the requests before the load", probes.runBeforeLoad()))
                         .exceptionallyCompose(this::handleFailedStart));
+    }
+
+    /// Shows a step of the start that consists of a few requests, each with its own timeout.
+    private CompletableFuture<Void> trackSetup(String what, CompletableFuture<Void> step) {
+        Wait wait = new Wait(what, scheduler.nanos(), Wait.NO_LIMIT);
+        return readiness.waits().track(() -> wait, step);
     }
 
     /// Records what the cluster reports by itself: broken rules, planned deliveries, failed nodes and steps, and logs that exceed their limit.
@@ -212,14 +221,7 @@ public final class Runner {
         if (stop.isCutShort()) {
             return completedFuture(null);
         }
-        RunSpec spec = scenario.spec();
-        RateControl control =
-                new RateControl(
-                        spec.rate(),
-                        spec.operationTimeout(),
-                        scheduler,
-                        recorder::hasHinderingFault);
-        return stop.orCutShort(traffic.warmUp(control, stop));
+        return stop.orCutShort(traffic.warmUp(recorder::hasHinderingFault, stop));
     }
 
     /// Runs the load, the healing and the final reads. Call it after [#start]. It does not stop the cluster.
@@ -338,18 +340,25 @@ public final class Runner {
         return !images.isDone();
     }
 
+    private Optional<Wait> findWaitOfCluster() {
+        return cluster instanceof LiveCluster live
+                ? live.waitsFor().map(what -> new Wait(what, 0, Wait.NO_LIMIT))
+                : cluster.findWait();
+    }
+
     /// The current state of the run, for the progress line.
     public Progress progress() {
         RunPhase phase = recorder.phase();
         return new Progress(
-                phase,
-                phase == RunPhase.LOAD ? Math.max(0, -timetable.exceededNanos()) : 0,
-                clients.ok,
-                clients.failed,
-                clients.unknown,
+                new Progress.Stage(
+                        phase,
+                        phase == RunPhase.LOAD ? timetable.measureLeftNanos() : 0,
+                        findWaitOfCluster().or(readiness.waits()::findCurrent),
+                        scheduler.nanos()),
+                new Progress.Counts(clients.ok, clients.failed, clients.unknown),
                 load.faultsInForce(),
                 leaders.last(),
                 Optional.ofNullable(violation),
-                traffic.hasWarmUp() && phase == RunPhase.START);
+                recorder.failures.describe());
     }
 }

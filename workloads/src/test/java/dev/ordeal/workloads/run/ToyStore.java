@@ -55,6 +55,9 @@ public final class ToyStore implements Cluster {
     /// So many of the next injections do nothing, which their probes notice.
     public int duds;
 
+    /// The nodes that have ended by themselves.
+    final Set<NodeId> failed = new HashSet<>();
+
     /// How long killed nodes take to start again.
     long restartNanos;
 
@@ -267,6 +270,11 @@ public final class ToyStore implements Cluster {
             @Override
             public void close() {}
         };
+    }
+
+    @Override
+    public Set<NodeId> failed() {
+        return failed;
     }
 
     @Override

@@ -21,7 +21,7 @@ final class RuleOptions {
             names = "--start-timeout",
             paramLabel = "DURATION",
             description =
-                    "How long the nodes may take to start and respond. Default: 60s, extended up to tenfold while they keep writing to their directories.")
+                    "How long the nodes may take to start and respond. Default: 60s, extended up to tenfold while they write files and do not answer yet.")
     private @Nullable Duration startTimeout;
 
     @Option(

@@ -1,9 +1,8 @@
 package dev.ordeal.cli.run;
 
 import dev.ordeal.cli.terminal.Interrupt;
-import dev.ordeal.cli.terminal.LiveLine;
 import dev.ordeal.cli.terminal.Output;
-import dev.ordeal.cli.terminal.ProgressLine;
+import dev.ordeal.cli.terminal.RunProgress;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.nemesis.cluster.OldVersionException;
 import dev.ordeal.nemesis.system.InvalidSystemException;
@@ -13,6 +12,7 @@ import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Session;
 import dev.ordeal.workloads.execute.SessionOptions;
+import dev.ordeal.workloads.plan.ExpectedTime;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.EnvironmentFailures;
@@ -25,6 +25,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /// One run of `ordeal run` or `ordeal replay`, with its progress and its verdict on the terminal.
@@ -32,7 +33,8 @@ final class TerminalRun {
     private final RecordOptions terminal;
     private final Scenario scenario;
     private final String repeat;
-    private final ProgressLine progress;
+    private final RunProgress progress;
+    private final boolean choosesRate;
     private final Session session;
 
     /// Creates the directory of the run.
@@ -54,18 +56,22 @@ final class TerminalRun {
         this.scenario = scenario;
         this.repeat = repeat;
         PrintWriter messages = terminal.messages();
-        ProgressLine line = new ProgressLine(progressOut);
-        String seed = "seed " + scenario.spec().seed() + " ";
+        Consumer<String> notes = note -> printNote(messages, note);
+        RunProgress line = new RunProgress(progressOut, notes);
+        boolean showsErrors = scenario.spec().cluster() != ClusterKind.SIM;
+        String seed =
+                scenario.spec().cluster().isVirtual() ? "seed " + scenario.spec().seed() + " " : "";
         this.progress = line;
+        this.choosesRate = options.setup().choosesRate();
         this.session =
                 Session.begin(
                         scenario,
                         terminal.results(),
                         options.repeatedBy(repeat)
-                                .withNotes(note -> printNote(messages, note))
-                                .withProgress(state -> line.printIfDue(seed + state))
-                                .watchedBy((time, runner, waitsFor) ->
-                                        new LiveLine(time, runner, waitsFor, progressOut)::close));
+                                .withNotes(notes)
+                                .withProgress(state -> line.show(seed + state))
+                                .watchedBy(
+                                        (time, runner) -> line.follow(time, runner, showsErrors)));
         // logback-ordeal.xml reads this once, so the first of several runs has the log of all.
         System.setProperty("ordeal.tool.log", session.directory().toolLog().toString());
     }
@@ -94,6 +100,7 @@ final class TerminalRun {
                                 terminal.messages());
         try (handler) {
             announce(repeat);
+            terminal.messages().println(ExpectedTime.describe(scenario, choosesRate));
             JudgedRun judged = run(Executor.of(scenario, interrupt));
             printVerdict(note.apply(judged).map(judged::withNote).orElse(judged));
             return judged.exitCode();

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class ShortOutputTest {
     private static final String RUN = "run register --cluster sim --nodes 3 --time 2s --rate 20";
     private static final String PROGRESS =
-            ".* ok \\d+ +failed \\d+.*|.* seeds done|\\d+ tr\\w+ \\(simulated.*";
+            ".* ok \\d+ +failed \\d+.*|.* s so far|.* seeds done|\\d+ tr\\w+ \\(simulated.*";
     private static final int MAX_LINES = 15;
 
     @TempDir Path results;

@@ -234,15 +234,23 @@ public final class ContainerStart {
     }
 
     private void awaitReady(NodeId node, boolean untilStable) throws InterruptedException {
-        Containers.Tracked container = containers.of(node).orElseThrow();
-        RestartState restart = container.restart();
-        long began = System.nanoTime();
+        Lifecycle lifecycle = containers.of(node).orElseThrow().lifecycle();
         // A failing health check may fill the log for ever, so only new data is a sign of progress
         // then.
         Path written =
-                spec.nodeDirectory(node)
-                        .resolve(container.lifecycle().healthCheck() == null ? "" : "data");
-        StartPatience patience = new StartPatience(spec.startTimeout(), List.of(written), began);
+                spec.nodeDirectory(node).resolve(lifecycle.healthCheck() == null ? "" : "data");
+        try {
+            awaitReady(node, untilStable, lives.beginLimit(node, written));
+        } finally {
+            lives.endLimit(node);
+        }
+    }
+
+    private void awaitReady(NodeId node, boolean untilStable, StartPatience patience)
+            throws InterruptedException {
+        Containers.Tracked container = containers.of(node).orElseThrow();
+        RestartState restart = container.restart();
+        long began = System.nanoTime();
         while (!restart.hasSucceeded()) {
             if (restart.status() == Status.EXITED) {
                 waiting.put(node, "");

@@ -1,5 +1,7 @@
 package dev.ordeal.nemesis.cluster.supervision;
 
+import static java.util.stream.Collectors.joining;
+
 import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
@@ -8,13 +10,16 @@ import dev.ordeal.nemesis.cluster.DesiredState;
 import dev.ordeal.nemesis.cluster.NodeDisks;
 import dev.ordeal.nemesis.cluster.NodeHost;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
+import dev.ordeal.nemesis.cluster.Wait;
 import dev.ordeal.nemesis.cluster.Workers;
 import dev.ordeal.nemesis.cluster.disks.Damage;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.ElectionTimeouts;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -23,10 +28,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /// Starts, pauses and ends the nodes of a live cluster, and waits until they serve. Blocks. Changes of the same node never overlap;
 /// the wait for it may go on beside them.
@@ -38,6 +45,9 @@ public final class NodeLives {
 
     /// A node with a damaged file refuses it if it does not serve within this time, or three times the slowest start.
     private static final Duration REPAIR_WAIT = Duration.ofSeconds(15);
+
+    /// When a node has failed to start, the others are awaited for this much longer, so that the error names the same node each time.
+    private static final Duration AFTER_FAILURE = Duration.ofSeconds(5);
 
     private final ClusterSpec spec;
     private final NodeHost host;
@@ -56,6 +66,9 @@ public final class NodeLives {
 
     /// The nodes that somebody waits for.
     private final Map<NodeId, Start> starting = new ConcurrentHashMap<>();
+
+    /// The time limits of the nodes that do not serve yet, for the progress line.
+    private final Map<NodeId, StartPatience> limits = new ConcurrentSkipListMap<>();
 
     /// The nodes that were hindered for so long that nobody waits for them any more, or that their policy has restarted.
     private final Set<NodeId> overdue = ConcurrentHashMap.newKeySet();
@@ -115,6 +128,27 @@ public final class NodeLives {
 
     public List<NodeId> awaited() {
         return starting.keySet().stream().sorted().toList();
+    }
+
+    /// Returns the wait for the nodes that do not serve yet, with the latest of their limits; empty if there are none.
+    public Optional<Wait> findWait() {
+        Map<NodeId, StartPatience> current = new TreeMap<>(limits);
+        String names = current.keySet().stream().map(NodeId::name).collect(joining(", "));
+        return current.values().stream()
+                .map(limit -> limit.toWait(names + " to serve"))
+                .max(Comparator.comparingLong(Wait::untilNanos));
+    }
+
+    /// Starts the time limit of a node that does not serve yet. Call [#endLimit] when the wait for it is over.
+    StartPatience beginLimit(NodeId node, Path written) {
+        StartPatience limit =
+                new StartPatience(spec.startTimeout(), List.of(written), System.nanoTime());
+        limits.put(node, limit);
+        return limit;
+    }
+
+    void endLimit(NodeId node) {
+        limits.remove(node);
     }
 
     public boolean isRunning(NodeId node) {
@@ -282,26 +316,33 @@ public final class NodeLives {
         }
     }
 
-    /// Waits until each node is ready or has ended, or for [#HINDERED_WAIT] if it is hindered.
+    /// Waits until each node is ready or has ended, or for [#HINDERED_WAIT] if it is hindered. A node that fails to start ends the wait
+    /// for the others, which may be waiting for it.
     public void awaitServing(List<Start> starts) throws InterruptedException {
         Map<NodeId, Start> byNode = new TreeMap<>();
         starts.forEach(start -> byNode.put(start.node, start));
+        AtomicLong giveUpNanos = new AtomicLong(Long.MAX_VALUE);
         Workers.forEach(
                 byNode.keySet(),
                 node -> {
                     Start start = Objects.requireNonNull(byNode.get(node));
                     try {
-                        awaitServing(start);
+                        awaitServing(start, giveUpNanos::get);
+                    } catch (ClusterException failure) {
+                        giveUpNanos.accumulateAndGet(
+                                System.nanoTime() + AFTER_FAILURE.toNanos(), Math::min);
+                        throw failure;
                     } finally {
+                        endLimit(node);
                         starting.remove(node, start);
                     }
                 });
     }
 
-    private void awaitServing(Start start) {
+    private void awaitServing(Start start, LongSupplier giveUpNanos) {
         NodeId node = start.node;
         boolean wasHindered = false;
-        StartPatience patience = patience(List.of(node));
+        StartPatience patience = beginLimit(node, spec.nodeDirectory(node));
         while (true) {
             long waited = System.nanoTime() - start.nanos;
             Optional<String> whyNot = whyNotReady(node);
@@ -327,6 +368,9 @@ public final class NodeLives {
                 noteEndWhileStarting(node);
                 return;
             }
+            if (start.nanos + waited > giveUpNanos.getAsLong()) {
+                return;
+            }
             if (isHindered(node)) {
                 wasHindered = true;
                 patience = null;
@@ -340,7 +384,7 @@ public final class NodeLives {
                     return;
                 }
             } else if (patience == null) {
-                patience = patience(List.of(node));
+                patience = beginLimit(node, spec.nodeDirectory(node));
             } else if (!containers.hasTimeLeft(node) && patience.isOver(System.nanoTime())) {
                 throw new ClusterException.ProgramFailed(
                         node,

@@ -49,6 +49,20 @@ class StartPatienceTest {
     }
 
     @Test
+    void aGrowingLogDoesNotCountOnceTheNodesAnswer() throws IOException {
+        StartPatience patience = patience();
+        write();
+        patience.noteFailure("no connection: Connection refused");
+        assertThat(patience.isOver(INTERVAL)).isFalse();
+        assertThat(patience.toWait("n1").extendedUntilNanos()).isEqualTo(10 * INTERVAL);
+
+        write();
+        patience.noteFailure("HTTP 500: unknown read concern");
+        assertThat(patience.toWait("n1").extendedUntilNanos()).isEqualTo(2 * INTERVAL);
+        assertThat(patience.isOver(2 * INTERVAL)).isTrue();
+    }
+
+    @Test
     void nodesThatStopWritingGetNoMore() throws IOException {
         StartPatience patience = patience();
         write();

@@ -5,11 +5,16 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.control.LoadTime;
+import dev.ordeal.workloads.run.control.OpenWaits;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Waits after a fault until a cluster answers again or a probe is done, and keeps account of the time that this takes from the load.
 public final class RecoveryWait {
+    /// The name of a [wait][#track] for the first answer after a strike.
+    public static final String ANSWERS_AFTER_FAULT = "an answer after the fault";
+
     private static final long MILLI = 1_000_000L;
 
     /// An answer is overdue after this time, unless the planned gap between the faults is longer.
@@ -28,6 +33,10 @@ public final class RecoveryWait {
 
     private final LongSupplier answers;
     private boolean awaitsOverdue;
+
+    /// Null if nobody shows the progress of the run.
+    private @Nullable OpenWaits waits;
+
     private boolean isSilent;
     private boolean isLoadLight;
     private CompletableFuture<Void> recovered = completedFuture(null);
@@ -49,9 +58,12 @@ public final class RecoveryWait {
         this.awaitsOverdue = awaitsOverdue;
     }
 
-    public static RecoveryWait of(Scenario scenario, Clients clients) {
+    public static RecoveryWait of(Scenario scenario, Clients clients, OpenWaits waits) {
         boolean isDescribed = scenario.spec().workload().own().isPresent();
-        return forFailover(() -> isDescribed ? clients.ok : clients.answeredChanges);
+        RecoveryWait recovery =
+                forFailover(() -> isDescribed ? clients.ok : clients.answeredChanges);
+        recovery.waits = waits;
+        return recovery;
     }
 
     /// Gives up when the answer is overdue.
@@ -64,6 +76,11 @@ public final class RecoveryWait {
     /// Waits as long as a slow failover takes.
     public static RecoveryWait forFailover(LongSupplier answers) {
         return new RecoveryWait(answers, /* awaitsOverdue= */ true);
+    }
+
+    /// Shows a wait of the load in the [progress line][OpenWaits#track], and returns its end.
+    public <T> CompletableFuture<T> track(String what, long limitNanos, CompletableFuture<T> end) {
+        return waits == null ? end : waits.track(what, limitNanos, end);
     }
 
     public long answers() {
@@ -181,8 +198,12 @@ public final class RecoveryWait {
     private CompletableFuture<Void> awaitOverdue(
             long answersBefore, LoadTime load, long beganNanos) {
         isSilent = true;
+        long untilNanos = beganNanos + Reach.FAILOVER_NANOS;
         recovered =
-                answerAfter(answersBefore, load, beganNanos + Reach.FAILOVER_NANOS)
+                track(
+                                ANSWERS_AFTER_FAULT,
+                                untilNanos - load.nanos(),
+                                answerAfter(answersBefore, load, untilNanos))
                         .thenCompose(answered -> {
                             isSilent = false;
                             // A cluster that stays down must not keep the other faults from being
@@ -191,7 +212,10 @@ public final class RecoveryWait {
                             long waited = answered ? load.nanos() - beganNanos : 0;
                             long rest = Math.min(waited, MAX_REST_NANOS);
                             lostNanos += waited + rest;
-                            return load.waitFor(rest);
+                            return track(
+                                    "the cluster to recover before the next fault",
+                                    rest,
+                                    load.waitFor(rest));
                         });
         return recovered;
     }

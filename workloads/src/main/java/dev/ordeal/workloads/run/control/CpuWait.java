@@ -12,6 +12,7 @@ public record CpuWait(long runningNanos, long waitingNanos) {
     public static final CpuWait UNKNOWN = new CpuWait(0, 0);
 
     private static final int OVERLOADED_PERCENT = 70;
+    private static final int NEAR_OVERLOAD_PERCENT = 55;
 
     /// A thread with almost no work mostly waits for an idle CPU to wake up, so the wait must also be this share of the load.
     private static final double MIN_SHARE_OF_LOAD = 0.02;
@@ -26,15 +27,33 @@ public record CpuWait(long runningNanos, long waitingNanos) {
         }
     }
 
-    /// Returns the overload of the machine since an earlier measurement; empty if there was none.
+    public CpuWait plus(CpuWait other) {
+        return new CpuWait(runningNanos + other.runningNanos, waitingNanos + other.waitingNanos);
+    }
+
+    public CpuWait minus(CpuWait earlier) {
+        return new CpuWait(
+                runningNanos - earlier.runningNanos, waitingNanos - earlier.waitingNanos);
+    }
+
+    private long computeWaitingPercent() {
+        return 100 * waitingNanos / Math.max(1, waitingNanos + runningNanos);
+    }
+
+    /// Whether these times, of a period of this length, are so near an overload that the rate should not stay as high.
+    public boolean isNearOverload(long periodNanos) {
+        return computeWaitingPercent() >= NEAR_OVERLOAD_PERCENT
+                && waitingNanos >= MIN_SHARE_OF_LOAD / 2 * periodNanos;
+    }
+
+    /// Returns the overload that these times show for a period of this length; empty if there was none.
     ///
     /// @param rate the planned operations per second
-    public Optional<Overload> overloadSince(CpuWait earlier, long loadNanos, double rate) {
-        long waited = waitingNanos - earlier.waitingNanos;
-        long percent = 100 * waited / Math.max(1, waited + runningNanos - earlier.runningNanos);
+    public Optional<Overload> findOverload(long periodNanos, double rate) {
+        long percent = computeWaitingPercent();
         // With less than a tenth of its operations, a run would test too little.
         long lowerRate = Math.max(1, (long) (rate * Math.max(10, 100 - percent) / 100));
-        return percent >= OVERLOADED_PERCENT && waited >= MIN_SHARE_OF_LOAD * loadNanos
+        return percent >= OVERLOADED_PERCENT && waitingNanos >= MIN_SHARE_OF_LOAD * periodNanos
                 ? Optional.of(new Overload(percent, lowerRate))
                 : Optional.empty();
     }

@@ -81,7 +81,9 @@ public final class RunKeys {
 
     /// Makes sure that the keys have no data from before the run. Call it when the nodes have started, before any other operation.
     public CompletableFuture<Void> avoidOldData() {
-        return oldData.avoid(readiness::newStartTimeLimit).thenAccept(keys -> chosen = keys);
+        return readiness
+                .trackStep("the first answers", oldData.avoid(readiness::newStartTimeLimit))
+                .thenAccept(keys -> chosen = keys);
     }
 
     /// What the run has done about data from before it; empty if it has found none.

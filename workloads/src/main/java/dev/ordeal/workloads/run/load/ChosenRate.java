@@ -10,7 +10,7 @@ public record ChosenRate(double perSecond, double lowest) {
     public Optional<String> slowdown() {
         return lowest < perSecond
                 ? Optional.of(
-                        "the system fell behind at times, so the load slowed down from %s to as few as %s operations per second"
+                        "to fit the system and the CPUs, the load slowed down at times from %s to as few as %s operations per second"
                                 .formatted(Math.round(perSecond), Math.round(lowest)))
                 : Optional.empty();
     }

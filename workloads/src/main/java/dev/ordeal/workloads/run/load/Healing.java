@@ -44,6 +44,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +111,13 @@ public final class Healing {
         this.settle = Patience.settle(spec, scenario.rules());
         this.settlingReads =
                 scenario.settlesFinalReads()
-                        ? new SettlingReads(scenario, cluster, clients, recorder, healingNanos)
+                        ? new SettlingReads(
+                                scenario,
+                                cluster,
+                                clients,
+                                recorder,
+                                healingNanos,
+                                () -> isBeyondRecovery(scenario.spec(), cluster))
                         : null;
         boolean checksRead = checkPrograms != null || !spec.finalChecks().declared().isEmpty();
         this.finalRounds =
@@ -121,6 +129,35 @@ public final class Healing {
                                 () -> new CheckReads(clients, scheduler, healingNanos),
                                 checkPrograms)
                         : null;
+    }
+
+    /// Whether more than half of the nodes that serve clients have ended by themselves, so that a wait for answers is in vain. A simulation
+    /// waits nevertheless, because that costs little, and its verdict can then say that the cluster made no progress.
+    static boolean isBeyondRecovery(RunSpec spec, Cluster cluster) {
+        if (!spec.cluster().isRealTime()) {
+            return false;
+        }
+        List<NodeId> nodes = cluster.clientNodes();
+        return 2 * nodes.stream().filter(cluster.failed()::contains).count() > nodes.size();
+    }
+
+    /// Starts the time limit of a step that needs answers.
+    private LongPredicate newAnswerLimit() {
+        return polling.patience(healingNanos).or(now -> isBeyondRecovery(spec, cluster));
+    }
+
+    /// Whether a real node has ended again after its restart.
+    private boolean hasFailedForGood(NodeId node) {
+        return spec.cluster().isRealTime() && cluster.failed().contains(node);
+    }
+
+    private boolean isGone(NodeId node) {
+        return cluster.lost().contains(node) || hasFailedForGood(node);
+    }
+
+    /// Shows a step in the progress line, with the time limit that each of them has.
+    private <T> CompletableFuture<T> track(String what, CompletableFuture<T> step) {
+        return readiness.waits().track(what, healingNanos, step);
     }
 
     /// Adds a key that the plan's final reads may not cover.
@@ -141,9 +178,11 @@ public final class Healing {
                         : awaitProgress()
                                 .thenCompose(healed -> awaitFollowers())
                                 .thenCompose(caughtUp -> settleAndRead());
-        return reads.thenCompose(
-                        read -> probes == null ? completedFuture(null) : probes.probeKeys())
-                .thenCompose(read -> awaitAgreement(scheduler.nanos() + healingNanos))
+        return reads.thenCompose(read -> awaitStuckOperations(ProgressProbes::probeKeys))
+                .thenCompose(read ->
+                        track(
+                                "the nodes to agree",
+                                awaitAgreement(scheduler.nanos() + healingNanos)))
                 .thenCompose(agreed -> awaitNodeRecords());
     }
 
@@ -173,10 +212,23 @@ public final class Healing {
                             Patience.of(scenario).ofProgress(),
                             healingNanos);
         }
-        return readiness
-                .awaitAnswers(polling.patience(healingNanos))
+        return track("the healed cluster to answer", readiness.awaitAnswers(newAnswerLimit()))
                 .thenCompose(answered ->
-                        answered || probes == null ? completedFuture(null) : probes.awaitKinds());
+                        answered
+                                ? completedFuture(null)
+                                : awaitStuckOperations(ProgressProbes::awaitKinds));
+    }
+
+    /// Gives the operations of an application more time to work again, if the run checks their progress.
+    private CompletableFuture<Void> awaitStuckOperations(
+            Function<ProgressProbes, CompletableFuture<Void>> wait) {
+        if (probes == null || isBeyondRecovery(spec, cluster)) {
+            return completedFuture(null);
+        }
+        long limitNanos = Math.max(healingNanos, Patience.of(scenario).ofProgress().toNanos());
+        return readiness
+                .waits()
+                .track("failing operations to work again", limitNanos, wait.apply(probes));
     }
 
     /// Waits until the followers have caught up with the change made after the load, if the run needs that.
@@ -186,7 +238,10 @@ public final class Healing {
             return completedFuture(null);
         }
         addFinalReadsOf(key);
-        return new CatchUp(workload, cluster, clients, key).run(healingNanos);
+        return track(
+                "the followers to catch up",
+                new CatchUp(workload, cluster, clients, key, this::hasFailedForGood)
+                        .run(healingNanos));
     }
 
     private CompletableFuture<Void> skipReads() {
@@ -199,19 +254,30 @@ public final class Healing {
     private CompletableFuture<Void> settleAndRead() {
         return polling.until(
                         polling.patience(spec.operationTimeout().toNanos() + SECOND), clients::idle)
-                .thenCompose(idle -> waitToSettle())
+                .thenCompose(idle ->
+                        readiness
+                                .waits()
+                                .track("queued work to finish", settle.toNanos(), waitToSettle()))
                 .thenRun(clients::giveUp)
                 .thenCompose(settled ->
-                        finalRounds == null
-                                ? runFinalReads()
-                                : finalRounds.run(settle, this::runFinalReads));
+                        finalRounds == null ? runFinalReads() : runFinalRounds(finalRounds));
+    }
+
+    private CompletableFuture<Void> runFinalRounds(FinalRounds rounds) {
+        long limitNanos = Patience.of(scenario).longest().toNanos() + healingNanos;
+        return readiness
+                .waits()
+                .track(
+                        "the data that the checks expect",
+                        limitNanos,
+                        rounds.run(settle, this::runFinalReads));
     }
 
     /// Enters the final phase, and makes one round of final reads.
     private CompletableFuture<Void> runFinalReads() {
         recorder.enter(RunPhase.FINAL);
         if (settlingReads != null) {
-            return keys.readAll(readsOfKeysInUse(), settlingReads);
+            return track("the final reads", keys.readAll(readsOfKeysInUse(), settlingReads));
         }
         clients.refusingNodes.beginFinalReads();
         long began = scheduler.nanos();
@@ -219,13 +285,14 @@ public final class Healing {
         BooleanSupplier reads =
                 templates == null ? buildFinalReads()::advance : templates::advanceLast;
         long attemptNanos = spec.operationTimeout().toNanos() + SECOND;
-        return polling.until(polling.patience(healingNanos), reads)
+        Supplier<CompletableFuture<Boolean>> readAgain =
+                () -> polling.until(polling.patience(attemptNanos), reads);
+        return track("the final reads", polling.until(newAnswerLimit(), reads))
                 .thenCompose(answered ->
-                        answered || probes == null
+                        answered
                                 ? completedFuture(null)
-                                : probes.awaitFinalReads(
-                                        began,
-                                        () -> polling.until(polling.patience(attemptNanos), reads)))
+                                : awaitStuckOperations(
+                                        stuck -> stuck.awaitFinalReads(began, readAgain)))
                 .thenRun(clients::giveUp)
                 .thenCompose(read -> keys.readRetired(nodesToRead()))
                 .thenRun(this::recordSkippedNodes);
@@ -255,7 +322,7 @@ public final class Healing {
     private List<NodeId> nodesToRead() {
         List<NodeId> nodes =
                 new ArrayList<>(workload.readsEveryNode() ? cluster.nodes() : List.of());
-        nodes.removeIf(it -> cluster.lost().contains(it) || !clients.pool.hasClientOf(it));
+        nodes.removeIf(it -> isGone(it) || !clients.pool.hasClientOf(it));
         return nodes;
     }
 
@@ -295,10 +362,13 @@ public final class Healing {
         return cluster.status()
                 .thenCompose(nodes -> {
                     boolean allReported =
-                            nodes.size() == cluster.nodes().size() - cluster.lost().size();
+                            nodes.size()
+                                    == cluster.nodes().stream()
+                                            .filter(node -> !isGone(node))
+                                            .count();
                     long states =
                             nodes.values().stream().map(Healing::appliedState).distinct().count();
-                    boolean done = allReported && states == 1;
+                    boolean done = (allReported && states == 1) || isBeyondRecovery(spec, cluster);
                     Set<NodeId> nonVoters = done ? findNonVoters(nodes.values()) : Set.of();
                     if (done && nonVoters.isEmpty()) {
                         return completedFuture(null);

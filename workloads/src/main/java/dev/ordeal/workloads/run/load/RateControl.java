@@ -15,14 +15,18 @@ import java.util.function.Consumer;
 /// share of its operations.
 ///
 /// In the warm-up, it raises the rate until that of the plan is reached or the answers fall behind. During the load, it
-/// lowers the rate quickly while the system is overloaded, and then slowly returns to the chosen one.
-public final class RateControl {
+/// lowers the rate quickly while the system is overloaded, and then slowly returns to the chosen one. It also keeps the rate below the
+/// one at which the machine runs short of CPUs, because late timers and answers would then decide what the run sees.
+final class RateControl {
     /// The warm-up ends earlier if the system easily sustains the highest rate.
     static final Duration MAX_WARM_UP = Duration.ofSeconds(8);
 
     private static final long INTERVAL_NANOS = 500_000_000L;
     private static final double FIRST_RATE = 20;
     private static final double MIN_RATE = 1;
+
+    /// The share of the rate that is kept when the machine is short of CPUs.
+    private static final double CPU_SHARE = 0.7;
 
     /// The share of the best throughput that is chosen. Faults and restarts need the rest.
     private static final double SUSTAINED_SHARE = 0.75;
@@ -35,6 +39,7 @@ public final class RateControl {
 
     private final Scheduler scheduler;
     private final BooleanSupplier hasFault;
+    private final BooleanSupplier isShortOfCpu;
     private final LoadMeter meter;
     private final double plannedRate;
     private Thinning thinning = new Thinning();
@@ -43,6 +48,10 @@ public final class RateControl {
 
     /// It falls while nothing is answered, and rises again with the answers.
     private double limitOfOutage;
+
+    /// It falls while the machine is short of CPUs, and rises again when it is not. It never falls below the first rate: if that is too
+    /// much, other programs have taken the CPUs.
+    private double limitOfCpu;
 
     private boolean hasAnswer;
 
@@ -60,8 +69,15 @@ public final class RateControl {
     private double lowestRate;
 
     /// @param hasFault whether a fault is in force that may keep nodes from answering
-    public RateControl(
-            double plannedRate, Duration timeout, Scheduler scheduler, BooleanSupplier hasFault) {
+    /// @param isShortOfCpu whether the runner has just had to wait for a CPU too much
+    RateControl(
+            double plannedRate,
+            Duration timeout,
+            Scheduler scheduler,
+            BooleanSupplier hasFault,
+            BooleanSupplier isShortOfCpu) {
+        this.isShortOfCpu = isShortOfCpu;
+        this.limitOfCpu = plannedRate;
         this.scheduler = scheduler;
         this.hasFault = hasFault;
         this.meter = new LoadMeter(timeout, scheduler.nanos());
@@ -76,10 +92,12 @@ public final class RateControl {
         long now = scheduler.nanos();
         if (now >= nextReadingNanos) {
             nextReadingNanos = now + INTERVAL_NANOS;
+            adjustToCpu();
             meter.read(now).ifPresent(isWarmingUp ? this::adjustWarmUp : this::adjustLoad);
             adjustToSilence();
         }
-        return thinning.keepsNext(Math.min(rate, limitOfOutage) / plannedRate);
+        return thinning.keepsNext(
+                Math.min(rate, Math.min(limitOfOutage, limitOfCpu)) / plannedRate);
     }
 
     /// Notes the beginning of an operation, and returns what takes its end.
@@ -122,7 +140,8 @@ public final class RateControl {
                                 ? throughput
                                 : (lastThroughput + throughput) / 2);
         lastThroughput = throughput;
-        streak = reading.strain() == LoadMeter.Strain.LOW && rate == plannedRate ? streak + 1 : 0;
+        boolean isAtPlannedRate = Math.min(rate, limitOfCpu) == plannedRate;
+        streak = reading.strain() == LoadMeter.Strain.LOW && isAtPlannedRate ? streak + 1 : 0;
         setRate(
                 switch (reading.strain()) {
                     case LOW -> 2 * rate;
@@ -141,7 +160,9 @@ public final class RateControl {
         // reason.
         double sustained =
                 bestThroughput == 0 ? FIRST_RATE : Math.floor(SUSTAINED_SHARE * bestThroughput);
-        setRate(sustainsPlannedRate() ? plannedRate : sustained, plannedRate);
+        // The CPUs may have kept the throughput down, and then they alone set the rate.
+        boolean isLimitedByCpu = limitOfCpu < rate;
+        setRate(sustainsPlannedRate() || isLimitedByCpu ? plannedRate : sustained, limitOfCpu);
         chosenRate = rate;
         lowestRate = rate;
         isWarmingUp = false;
@@ -160,6 +181,16 @@ public final class RateControl {
         } else if (reading.strain() == LoadMeter.Strain.LOW) {
             setRate(1.1 * rate + 1, chosenRate);
         }
+    }
+
+    private void adjustToCpu() {
+        if (!isShortOfCpu.getAsBoolean()) {
+            limitOfCpu = Math.min(plannedRate, Math.ceil((isWarmingUp ? 1.5 : 1.1) * limitOfCpu));
+            return;
+        }
+        double lowered = Math.max(FIRST_RATE, Math.floor(CPU_SHARE * Math.min(rate, limitOfCpu)));
+        limitOfCpu = Math.min(plannedRate, lowered);
+        lowestRate = Math.min(lowestRate, limitOfCpu);
     }
 
     /// Nodes that start again need the CPU that refused connections would take, and their code is cold at first.

@@ -1,8 +1,10 @@
 package dev.ordeal.workloads.run.load;
 
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.cluster.Wait;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.LoadPlan;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -80,8 +82,22 @@ final class TimedLoad implements Load {
         if (cluster.isExact() || !decideToContinue()) {
             timetable.finish(LoadEnded.ON_TIME);
         } else {
+            long sinceNanos = time.nanos();
+            var _ = timetable.waits().track(() -> describeWait(sinceNanos), time.over());
             extend(1);
         }
+    }
+
+    /// Returns what the load is waiting for, now that its time is up.
+    private Wait describeWait(long sinceNanos) {
+        if (order == null || order.countPending() == 0) {
+            return new Wait("the load to finish", time.nanos(), Wait.NO_LIMIT);
+        }
+        // A simulated load may have some of its time left, and the line then shows only that.
+        return new Wait(
+                Plural.of(order.countPending(), "required fault"),
+                time.nanos(),
+                sinceNanos + computeMaxExcessNanos());
     }
 
     /// Sends further operations, one extension after the other, until no more are needed.
@@ -95,7 +111,7 @@ final class TimedLoad implements Load {
                 polling.until(polling.patience(lengthNanos), () -> !decideToContinue())
                         .thenAccept(caughtUp -> {
                             if (caughtUp) {
-                                timetable.finish(LoadEnded.LATE);
+                                timetable.finish(isTooSlow() ? LoadEnded.TOO_SLOW : LoadEnded.LATE);
                             } else {
                                 extend(number + 1);
                             }
@@ -105,6 +121,10 @@ final class TimedLoad implements Load {
     /// Decides whether the load must go on after its planned time, and returns true if so. Once no strike is late, it also starts
     /// the overtime if the run needs one.
     private boolean decideToContinue() {
+        // Nodes that a fault has made exit start again when it is lifted.
+        if (faultsInForce().isEmpty() && Healing.isBeyondRecovery(spec, cluster)) {
+            return false;
+        }
         if (timetable.arePlannedFaultsOver()) {
             return !timetable.stop().loadOver().isDone() && !timetable.faultsLifted().isDone();
         }
@@ -121,6 +141,10 @@ final class TimedLoad implements Load {
     private boolean awaitsRequiredStrikes(RequiredFirst required) {
         return (required.countPending() > 0 || required.measureLeftNanos() > 0)
                 && timetable.exceededNanos() < computeMaxExcessNanos();
+    }
+
+    private boolean isTooSlow() {
+        return order != null && timetable.exceededNanos() >= computeMaxExcessNanos();
     }
 
     /// Returns by how much the required strikes may prolong the load.

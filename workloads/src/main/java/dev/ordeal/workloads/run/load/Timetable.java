@@ -6,26 +6,26 @@ import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.sufficiency.LoadAnswers;
 import dev.ordeal.nemesis.cluster.Cluster;
-import dev.ordeal.nemesis.cluster.EventLoop;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.clients.Clients;
-import dev.ordeal.workloads.run.control.CpuWait;
 import dev.ordeal.workloads.run.control.LoadTime;
+import dev.ordeal.workloads.run.control.OpenWaits;
 import dev.ordeal.workloads.run.control.RunStop;
 import dev.ordeal.workloads.run.recording.Recorder;
 import dev.ordeal.workloads.run.recovery.Readiness;
 import dev.ordeal.workloads.run.strikes.Overtime;
+import dev.ordeal.workloads.run.strikes.RequiredFirst;
 import dev.ordeal.workloads.run.strikes.Rounds;
-import dev.ordeal.workloads.run.strikes.StrikeOrder;
 import dev.ordeal.workloads.run.strikes.StrikeProber;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Starts the operations and the strikes of a plan at their planned times, for every kind of [Load]. It also records the beginning
 /// and the end of the load.
@@ -53,10 +53,12 @@ public final class Timetable {
     /// Completes when the work is done that the load must [wait for][#holdOpenUntil].
     private CompletableFuture<Void> otherWork = completedFuture(null);
 
+    /// Null unless the plan has optional strikes.
+    private @Nullable RequiredFirst requiredFirst;
+
     private long startedNanos;
     private long answersBefore;
     private long turnedAwayBefore;
-    private CpuWait cpuWaitBefore = CpuWait.UNKNOWN;
 
     public Timetable(
             Scenario scenario,
@@ -90,6 +92,10 @@ public final class Timetable {
                         prober);
     }
 
+    OpenWaits waits() {
+        return readiness.waits();
+    }
+
     Traffic traffic() {
         return traffic;
     }
@@ -118,14 +124,14 @@ public final class Timetable {
         if (timing != null && timing.loadTimeoutNanos() > 0) {
             clients.waitLonger(Duration.ofNanos(timing.loadTimeoutNanos()));
         }
-        cpuWaitBefore = readCpuWait();
         answersBefore = clients.ok;
         turnedAwayBefore = cluster.turnedAway();
         startedNanos = scheduler.nanos();
     }
 
     /// Lets this order hold strikes back and drop them. Call it before [#run].
-    void follow(StrikeOrder order) {
+    void follow(RequiredFirst order) {
+        requiredFirst = order;
         rounds.follow(order);
     }
 
@@ -222,11 +228,7 @@ public final class Timetable {
         if (answered > 0 && cluster.turnedAway() - turnedAwayBefore >= answered) {
             recorder.add(now -> LoadAnswers.allTurnedAway(now, answered));
         }
-        double rate =
-                traffic.chosenRate().map(ChosenRate::perSecond).orElse(scenario.spec().rate());
-        readCpuWait()
-                .overloadSince(cpuWaitBefore, lastedNanos, rate)
-                .ifPresent(overload -> recorder.add(overload::toEvent));
+        traffic.findOverload().ifPresent(overload -> recorder.add(overload::toEvent));
         recorder.enter(RunPhase.HEAL);
         cluster.calm();
         clients.waitAsUsual();
@@ -248,12 +250,6 @@ public final class Timetable {
         }
     }
 
-    private CpuWait readCpuWait() {
-        return scheduler instanceof EventLoop && scenario.spec().cluster().isRealTime()
-                ? CpuWait.read()
-                : CpuWait.UNKNOWN;
-    }
-
     /// The scheduler's time at the beginning of the load.
     long startedNanos() {
         return startedNanos;
@@ -264,8 +260,14 @@ public final class Timetable {
     }
 
     /// By how much the load has exceeded its planned time; negative while some of that is left.
-    public long exceededNanos() {
+    long exceededNanos() {
         return elapsedNanos() - scenario.spec().time().toNanos();
+    }
+
+    /// Returns how much of the planned time of the load is left; 0 if it is up.
+    public long measureLeftNanos() {
+        return Math.max(
+                0, requiredFirst == null ? -exceededNanos() : requiredFirst.measureLeftNanos());
     }
 
     /// Whether a planned kind of fault has not taken effect yet, or other work holds the load open.

@@ -371,7 +371,7 @@ final class Isolations {
             }
             CompletableFuture<Void> done = completedFuture(null);
             if (turn.awaitsFailover && isStandoff) {
-                done = answered.runAfterEither(load.over(), () -> {});
+                done = awaitIsolatedNode();
             } else if (turn.awaitsFailover && mayOthersServe()) {
                 done = awaitAnswers(running);
             }
@@ -380,6 +380,17 @@ final class Isolations {
                 done = done.thenCompose(over -> running.queueRequests());
             }
             return recovery.delayStrikesUntil(done, load).thenRun(() -> lifted.complete(null));
+        }
+
+        /// Waits until the isolated node has answered the late round, or its clients have given up.
+        private CompletableFuture<Void> awaitIsolatedNode() {
+            long untilNanos =
+                    Math.max(load.nanos(), inForceNanos + computeLateNanos())
+                            + 2 * calls.timeoutNanos;
+            return recovery.track(
+                    "the isolated node to answer",
+                    untilNanos - load.nanos(),
+                    answered.runAfterEither(load.over(), () -> {}));
         }
 
         private boolean mayOthersServe() {
@@ -408,13 +419,20 @@ final class Isolations {
                                                     && !running.mayStopWaitingForMajority()
                                             ? time.waitUntil(stalledNanos)
                                             : completedFuture(null));
-            return CompletableFuture.anyOf(othersServed, givenUp)
+            long untilNanos =
+                    Math.max(
+                            inForceNanos + boundNanos,
+                            recorder.isServicePromised() ? stalledNanos : 0);
+            return recovery.track(
+                            hitsLeader ? "a failover" : "the other nodes to serve",
+                            untilNanos - load.nanos(),
+                            CompletableFuture.anyOf(othersServed, givenUp))
                     .thenCompose(either -> {
                         if (running.mayStopWaitingForMajority()) {
                             othersServed.complete(null);
                         }
                         if (othersServed.isDone()) {
-                            return answered.runAfterEither(load.over(), () -> {});
+                            return awaitIsolatedNode();
                         }
                         // A system may need more than a majority, and still have a failover.
                         if (!elects && !(hitsLeader && choice.hasProbedLeaderAlone())) {

@@ -56,20 +56,24 @@ final class LongIsolations {
         long furtherNanos =
                 inForceNanos + Math.max(FURTHER_ROUND_NANOS, 2 * (time.nanos() - inForceNanos));
         recovery.setLightLoad(true);
-        return waitUntil(Math.min(furtherNanos, lastNanos), callLimit, time)
-                .thenCompose(due -> probe.runNextRound())
-                .thenCompose(isSent ->
-                        isSent && time.nanos() < lastNanos && cluster.systemCalls() < callLimit
-                                ? waitUntil(lastNanos, callLimit, time)
-                                        .thenCompose(due -> probe.runNextRound())
-                                : completedFuture(isSent))
-                .thenApply(isSent -> {
-                    recovery.setLightLoad(false);
-                    if (isSent) {
-                        testedRoles.add(role);
-                    }
-                    return isSent;
-                });
+        CompletableFuture<Boolean> done =
+                waitUntil(Math.min(furtherNanos, lastNanos), callLimit, time)
+                        .thenCompose(due -> probe.runNextRound())
+                        .thenCompose(isSent ->
+                                isSent
+                                                && time.nanos() < lastNanos
+                                                && cluster.systemCalls() < callLimit
+                                        ? waitUntil(lastNanos, callLimit, time)
+                                                .thenCompose(due -> probe.runNextRound())
+                                        : completedFuture(isSent))
+                        .thenApply(isSent -> {
+                            recovery.setLightLoad(false);
+                            if (isSent) {
+                                testedRoles.add(role);
+                            }
+                            return isSent;
+                        });
+        return recovery.track("the end of a long isolation", lastNanos - time.nanos(), done);
     }
 
     /// Waits until this time, or until the programs have made so many system calls.

@@ -71,7 +71,10 @@ final class ProbeTurns {
 
     /// Delays the strikes until the current probe has ended, and the next keys are prepared.
     CompletableFuture<Void> awaitFree() {
-        return recovery.delayStrikesUntil(awaitRounds(current).thenAccept(rounds -> {}), load);
+        CompletableFuture<Void> prepared = awaitRounds(current).thenAccept(rounds -> {});
+        return recovery.delayStrikesUntil(
+                recovery.track("answers before the next fault", Reach.FAILOVER_NANOS, prepared),
+                load);
     }
 
     /// Completes with the rounds that are prepared when this probe has ended.
@@ -157,7 +160,10 @@ final class ProbeTurns {
                             })
                             .thenAccept(prepared -> {});
             return awaitsFailover && !isRealTime
-                    ? recovery.delayStrikesUntil(recovered, load)
+                    ? recovery.delayStrikesUntil(
+                            recovery.track(
+                                    "the reads after the fault", Reach.FAILOVER_NANOS, recovered),
+                            load)
                     : completedFuture(null);
         }
 

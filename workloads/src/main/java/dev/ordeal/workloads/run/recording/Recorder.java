@@ -58,6 +58,9 @@ public final class Recorder {
     /// Follows the acknowledged operations.
     public final Roles roles = new Roles();
 
+    /// Follows the operations that fail.
+    public final FailureStreaks failures = new FailureStreaks();
+
     /// Follows the faults in force.
     public final LeaseProbe leaseProbe = new LeaseProbe();
 
@@ -297,6 +300,7 @@ public final class Recorder {
     public void complete(long process, Operation operation, CallResult result, long answeredNanos) {
         long now = answeredNanos == NOW ? now() : nextTime(answeredNanos);
         log(operation, completion(now, process, operation.f(), operation.key(), result));
+        failures.note(operation.f(), result.completion(), now, hasHinderingFault());
         if (outline != null && recordsOperations) {
             boolean isOk = result.completion() instanceof Completion.Ok;
             outline.addCompletion(

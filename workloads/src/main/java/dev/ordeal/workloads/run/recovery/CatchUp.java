@@ -2,6 +2,7 @@ package dev.ordeal.workloads.run.recovery;
 
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.commit.ClusterFacts;
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
@@ -14,6 +15,7 @@ import dev.ordeal.workloads.workload.Workload;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /// Waits until the log of each node shows an entry that is at least as new as any that was applied when the wait began.
 /// Meanwhile it keeps writing: a node that has installed a snapshot logs nothing until the next entry, and buffered output
@@ -31,12 +33,20 @@ public final class CatchUp {
     private final Cluster cluster;
     private final Clients clients;
     private final String key;
+    private final Predicate<NodeId> isFailed;
     private int writes;
     private int client;
     private long nextWriteNanos;
 
     /// @param key one that was changed after healing, so that further writes hide no loss
-    public CatchUp(Workload workload, Cluster cluster, Clients clients, String key) {
+    /// @param isFailed whether a node has failed for good, so that it is not awaited
+    public CatchUp(
+            Workload workload,
+            Cluster cluster,
+            Clients clients,
+            String key,
+            Predicate<NodeId> isFailed) {
+        this.isFailed = isFailed;
         this.workload = workload;
         this.cluster = cluster;
         this.clients = clients;
@@ -90,6 +100,7 @@ public final class CatchUp {
 
     private LongSummaryStatistics indexes() {
         return cluster.loggedIndexes().entrySet().stream()
+                .filter(node -> !isFailed.test(node.getKey()))
                 .filter(node -> ClusterFacts.isReplica(node.getKey().name(), node.getValue() >= 0))
                 .mapToLong(Map.Entry::getValue)
                 .summaryStatistics();

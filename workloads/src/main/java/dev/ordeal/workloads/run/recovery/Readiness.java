@@ -14,6 +14,7 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.clients.Clients;
 import dev.ordeal.workloads.run.clients.UntilAnswered;
+import dev.ordeal.workloads.run.control.OpenWaits;
 import dev.ordeal.workloads.run.control.Polling;
 import dev.ordeal.workloads.run.control.RunException;
 import dev.ordeal.workloads.run.recording.LeaderWatch;
@@ -43,6 +44,7 @@ public final class Readiness {
     private final Recorder recorder;
     private final LeaderWatch leaders;
     private final Demands demands;
+    private final OpenWaits waits;
     private @Nullable TemplateLoad templates;
 
     /// The first node that ended while the cluster began to answer; null: none.
@@ -66,6 +68,7 @@ public final class Readiness {
         this.cluster = cluster;
         this.scheduler = cluster.scheduler();
         this.polling = new Polling(scheduler);
+        this.waits = new OpenWaits(scheduler);
         this.clients = clients;
         this.recorder = recorder;
         this.demands =
@@ -76,6 +79,11 @@ public final class Readiness {
                         plan.demands(),
                         workload.key(spec.keys()),
                         spec.cluster() != RunSpec.ClusterKind.SIM);
+    }
+
+    /// What the run is waiting for, in any of its phases.
+    public OpenWaits waits() {
+        return waits;
     }
 
     /// Null unless the load is that of test templates, and the cluster has started.
@@ -97,7 +105,9 @@ public final class Readiness {
             templates =
                     new TemplateLoad(
                             spec, cluster.testTemplates().orElseThrow(), clients, recorder);
-            return polling.until(newStartTimeLimit(), templates::advanceFirst)
+            return trackStep(
+                            "the first command",
+                            polling.until(newStartTimeLimit(), templates::advanceFirst))
                     .thenAccept(opened -> requireAnswer(opened, "the first command"));
         }
         if (plan.episodes().isEmpty()) {
@@ -118,7 +128,9 @@ public final class Readiness {
             int client = key - 1;
             workload.openings(workload.key(key)).forEach(opening -> openings.add(opening, client));
         }
-        return polling.until(newStartTimeLimit(), openings::advance)
+        return trackStep(
+                        "the opening operations",
+                        polling.until(newStartTimeLimit(), openings::advance))
                 .thenAccept(opened -> requireAnswer(opened, "the opening operations"));
     }
 
@@ -156,15 +168,12 @@ public final class Readiness {
     public CompletableFuture<Void> awaitFirstAnswers() {
         // A program that buffers its log may lead long before the line appears.
         boolean awaitsLeader = cluster.tellsLeaders() && !spec.findsLeaderInLogs();
-        return polling.until(newStartTimeLimit(), () -> !awaitsLeader || leaders.last().isPresent())
-                .thenCompose(led ->
-                        templates == null
-                                ? sendUntilAnswered(
-                                        newStartTimeLimit(),
-                                        0,
-                                        /* afterFaults= */ false,
-                                        demands.routeInTurn())
-                                : completedFuture(true))
+        CompletableFuture<Boolean> hasLeader =
+                polling.until(
+                        newStartTimeLimit(), () -> !awaitsLeader || leaders.last().isPresent());
+        noteStatusLater(hasLeader);
+        return trackStep("a leader", hasLeader)
+                .thenCompose(led -> templates == null ? sendFirstRequests() : completedFuture(true))
                 // A server that sends only GraphQL errors has started, and gets a verdict.
                 .thenApply(answered -> answered || clients.answers.hasGraphQlError())
                 .thenAccept(answered ->
@@ -175,8 +184,44 @@ public final class Readiness {
                                         : "a change and a read"));
     }
 
+    /// Asks for the status of the nodes if they still have no leader after half of their time. Nodes that tell it have started.
+    private void noteStatusLater(CompletableFuture<Boolean> hasLeader) {
+        StartPatience patience = patienceOfStep;
+        if (patience == null || hasLeader.isDone()) {
+            return;
+        }
+        Runnable noteStatus =
+                () -> {
+                    if (!hasLeader.isDone()) {
+                        var _ =
+                                cluster.status()
+                                        .thenAccept(nodes -> {
+                                            if (!nodes.isEmpty()) {
+                                                patience.noteAnswer();
+                                            }
+                                        });
+                    }
+                };
+        var _ = scheduler.after(startTimeout.toNanos() / 2, noteStatus);
+    }
+
+    private CompletableFuture<Boolean> sendFirstRequests() {
+        LongPredicate isOver = newStartTimeLimit();
+        return trackStep(
+                "the first answers",
+                sendUntilAnswered(isOver, 0, /* afterFaults= */ false, demands.routeInTurn()));
+    }
+
+    /// Shows a step of the start in the progress line, with the [time limit][#newStartTimeLimit] that was started last.
+    public <T> CompletableFuture<T> trackStep(String what, CompletableFuture<T> step) {
+        StartPatience patience = patienceOfStep;
+        return patience == null
+                ? waits.track(what, startTimeout.toNanos(), step)
+                : waits.track(() -> patience.toWait(what), step);
+    }
+
     /// Starts the time limit for one step of the start, and returns a test of whether it has expired at a given time. Real nodes get
-    /// more time while they make progress.
+    /// more time while they write files, until they answer.
     public LongPredicate newStartTimeLimit() {
         if (spec.cluster() == RunSpec.ClusterKind.SIM) {
             return polling.patience(startTimeout.toNanos());
@@ -187,6 +232,10 @@ public final class Readiness {
                         startTimeout.plusNanos(commandNanos()), folders, scheduler.nanos());
         patienceOfStep = patience;
         return now -> {
+            if (clients.ok > 0) {
+                patience.noteAnswer();
+            }
+            recorder.failures.lastError().ifPresent(patience::noteFailure);
             NemesisEvent.NodeFailed ended = endedAtStart;
             return (ended != null && now - ended.timeNanos() > LiveCluster.WITHOUT_A_NODE.toNanos())
                     || clients.hasFailedAssertion

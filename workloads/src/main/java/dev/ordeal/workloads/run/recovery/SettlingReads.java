@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +51,7 @@ public final class SettlingReads {
     private final Clients clients;
     private final Recorder recorder;
     private final long healingNanos;
+    private final BooleanSupplier isHopeless;
     private final long stalledNanos;
     private final boolean checksDurability;
     private final Set<String> answeredKeys = new HashSet<>();
@@ -69,12 +71,15 @@ public final class SettlingReads {
         }
     }
 
+    /// @param isHopeless whether so many nodes have failed for good that reading again cannot help
     public SettlingReads(
             Scenario scenario,
             Cluster cluster,
             Clients clients,
             Recorder recorder,
-            long healingNanos) {
+            long healingNanos,
+            BooleanSupplier isHopeless) {
+        this.isHopeless = isHopeless;
         this.cluster = cluster;
         this.scheduler = cluster.scheduler();
         this.polling = new Polling(scheduler);
@@ -116,7 +121,7 @@ public final class SettlingReads {
     private CompletableFuture<Void> readAgain(
             List<Operation> reads, ReadRound last, long sinceNanos, long waitedNanos) {
         List<Operation> unsettled =
-                waitedNanos >= healingNanos
+                waitedNanos >= healingNanos || isHopeless.getAsBoolean()
                         ? List.of()
                         : reads.stream().filter(isUnsettled(last, waitedNanos)).toList();
         if (unsettled.isEmpty()) {

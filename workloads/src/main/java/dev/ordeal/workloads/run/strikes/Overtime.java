@@ -102,16 +102,19 @@ public final class Overtime {
     public CompletableFuture<Void> run(long loadStartNanos) {
         this.loadStartNanos = loadStartNanos;
         LoadTime time = new LoadTime(load.scheduler(), load.waitFor(MAX_NANOS));
-        return recovery.await(time, 0)
-                .thenCompose(recovered -> makeUpForSilence(time))
-                .thenCompose(answered -> attempt(0, time))
-                .thenRun(() -> endNanos = load.nanos());
+        CompletableFuture<Void> done =
+                recovery.await(time, 0)
+                        .thenCompose(recovered -> makeUpForSilence(time))
+                        .thenCompose(answered -> attempt(0, time))
+                        .thenRun(() -> endNanos = load.nanos());
+        return recovery.track("further faults, because too little was tested", MAX_NANOS, done);
     }
 
     /// Lets the load go on without faults while the clients have had too few answers, up to a limit.
     private CompletableFuture<Void> makeUpForSilence(LoadTime time) {
         long limitNanos = Extension.computeMakeUpNanos(scenario.spec());
-        return awaitEnoughAnswers(new LoadTime(time.scheduler(), time.waitFor(limitNanos)));
+        LoadTime limit = new LoadTime(time.scheduler(), time.waitFor(limitNanos));
+        return recovery.track("more answers without faults", limitNanos, awaitEnoughAnswers(limit));
     }
 
     private CompletableFuture<Void> awaitEnoughAnswers(LoadTime time) {

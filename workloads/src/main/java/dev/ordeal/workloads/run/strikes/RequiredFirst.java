@@ -116,9 +116,12 @@ public final class RequiredFirst implements StrikeOrder {
             return;
         }
         long patienceNanos = recovery.awaitsOverdue() ? Reach.FAILOVER_NANOS : 0;
+        LoadTime patience = new LoadTime(load.scheduler(), load.waitFor(patienceNanos));
         CompletableFuture<Void> answered =
-                recovery.awaitNextAnswer(
-                                new LoadTime(load.scheduler(), load.waitFor(patienceNanos)))
+                recovery.track(
+                                RecoveryWait.ANSWERS_AFTER_FAULT,
+                                patienceNanos,
+                                recovery.awaitNextAnswer(patience))
                         .thenCompose(answer -> load.waitFor(Strikes.REST_NANOS));
         var _ =
                 CompletableFuture.allOf(answered, load.waitFor(findAddedRestNanos(strike)))

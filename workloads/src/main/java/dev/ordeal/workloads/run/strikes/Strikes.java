@@ -615,7 +615,7 @@ public final class Strikes {
                     // Steps may have waited for their turn, and take time themselves.
                     long from = injection instanceof Injection.Steps ? scheduler.nanos() : began;
                     CompletableFuture<Void> end =
-                            load.waitUntil(from + percentOfDuration(strike, step.to()));
+                            awaitEnd(strike, from + percentOfDuration(strike, step.to()));
                     CompletableFuture<Void> relief = reliefs.get(strike.id());
                     return relief == null ? end : end.runAfterEither(relief, () -> {});
                 })
@@ -650,6 +650,14 @@ public final class Strikes {
                             .thenAccept(probe -> recorder.recordProbeAfterLift(strike, probe))
                             .thenApply(healed -> took);
                 });
+    }
+
+    /// Waits until a step of the strike is due to be lifted. The progress line names that wait, unless the run goes on beside it.
+    private CompletableFuture<Void> awaitEnd(Strike strike, long endNanos) {
+        CompletableFuture<Void> end = load.waitUntil(endNanos);
+        return recovery == null || strike.fault().isBackground()
+                ? end
+                : recovery.track("the end of the fault", endNanos - load.nanos(), end);
     }
 
     private CompletableFuture<ProbeResult> probeLifted(Injection injection) {

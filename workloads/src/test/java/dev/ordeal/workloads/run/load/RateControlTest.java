@@ -26,7 +26,8 @@ final class RateControlTest {
     private final SplittableRandom random = new SplittableRandom(1);
     private boolean hasFault;
     private final RateControl control =
-            new RateControl(PLANNED, Duration.ofSeconds(1), time, () -> hasFault);
+            new RateControl(
+                    PLANNED, Duration.ofSeconds(1), time, () -> hasFault, this::isShortOfCpu);
     private double capacity = 1_000;
     private long latencyNanos;
     private Set<NodeId> silent = Set.of();
@@ -34,7 +35,20 @@ final class RateControlTest {
     private int sent;
     private int answered;
 
+    /// The operations per second for which the machine has CPUs.
+    private double cpuCapacity = Double.MAX_VALUE;
+
+    private int sentSinceReading;
+
+    /// The control asks twice in a second.
+    private boolean isShortOfCpu() {
+        boolean isShort = 2 * sentSinceReading > cpuCapacity;
+        sentSinceReading = 0;
+        return isShort;
+    }
+
     private void send() {
+        sentSinceReading++;
         NodeId node = NODES.get(random.nextInt(NODES.size()));
         Consumer<Completion> end =
                 control.track(
@@ -94,6 +108,25 @@ final class RateControlTest {
         assertThat(warmUp()).isBetween(0.3 * capacity, 0.9 * capacity);
         load(30);
         assertThat(answered).isGreaterThan(sent * 8 / 10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {40, 80})
+    void theLoadFitsTheCpusOfTheMachine(int cpus) {
+        cpuCapacity = cpus;
+
+        assertThat(warmUp()).isBetween(cpus / 2.5, 1.5 * cpus);
+        load(30);
+        assertThat(sent / 30.0).isBetween(cpus / 2.5, 1.0 * cpus);
+    }
+
+    @Test
+    void aMachineThatIsBusyAtAnyRateStillGetsALoad() {
+        cpuCapacity = 0;
+
+        assertThat(warmUp()).isEqualTo(20);
+        load(30);
+        assertThat(sent / 30.0).isBetween(17.0, 23.0);
     }
 
     @Test
