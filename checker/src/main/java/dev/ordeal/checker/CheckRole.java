@@ -2,6 +2,7 @@ package dev.ordeal.checker;
 
 import dev.ordeal.checker.nodes.FailedAssertions;
 import dev.ordeal.checker.nodes.Invariants;
+import dev.ordeal.checker.nodes.MemberChanges;
 import dev.ordeal.checker.nodes.NodeChecks;
 import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.checker.nodes.RemovedNodes;
@@ -31,7 +32,12 @@ public enum CheckRole {
 
     /// The checks of the role [#INTERNAL], the one that notices a mistake earliest first.
     public static final List<String> INTERNAL_CHECKS =
-            List.of(Invariants.NAME, NodeChecks.ELECTION, NodeChecks.COMMIT, RemovedNodes.NAME);
+            List.of(
+                    Invariants.NAME,
+                    NodeChecks.ELECTION,
+                    NodeChecks.COMMIT,
+                    RemovedNodes.NAME,
+                    MemberChanges.NAME);
 
     /// The role of a check of a run that has these checks of the user.
     public static CheckRole of(String check, Collection<String> userChecks) {
@@ -52,7 +58,11 @@ public enum CheckRole {
     /// Whether none of these checks looks at what an application answered.
     public static boolean areOnlyOfProgress(List<String> checks) {
         return checks.contains(OperationProgress.NAME)
-                && List.of(OperationProgress.NAME, NodeFailures.NAME, RemovedNodes.NAME)
+                && List.of(
+                                OperationProgress.NAME,
+                                NodeFailures.NAME,
+                                RemovedNodes.NAME,
+                                MemberChanges.NAME)
                         .containsAll(checks);
     }
 

@@ -28,7 +28,9 @@ public record Compared(SortedMap<Unit, Long> counts) {
         REQUEST,
         ROW,
         FIELD,
-        PAIR
+        PAIR,
+        /// A change of members.
+        CHANGE
     }
 
     public Compared {

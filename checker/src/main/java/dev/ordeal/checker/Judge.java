@@ -17,6 +17,7 @@ import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.model.Models;
 import dev.ordeal.checker.nodes.FailedAssertions;
 import dev.ordeal.checker.nodes.Invariants;
+import dev.ordeal.checker.nodes.MemberChanges;
 import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.checker.nodes.RemovedNodes;
 import dev.ordeal.checker.nodes.RepeatedAnswers;
@@ -41,7 +42,8 @@ public final class Judge {
                     Versions.REVISIONS,
                     Invariants.NAME,
                     NodeFailures.NAME,
-                    RemovedNodes.NAME);
+                    RemovedNodes.NAME,
+                    MemberChanges.NAME);
 
     private final String engine;
 

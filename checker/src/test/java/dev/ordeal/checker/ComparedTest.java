@@ -18,6 +18,7 @@ import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.nodes.Invariants;
+import dev.ordeal.checker.nodes.MemberChanges;
 import dev.ordeal.checker.nodes.NodeChecks;
 import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.checker.nodes.RemovedNodes;
@@ -76,6 +77,7 @@ final class ComparedTest {
                             "read",
                             "watch",
                             "watch"),
+                    row("MemberChanges", MemberChanges.NAME, "read"),
                     row("RemovedNodes", RemovedNodes.NAME, "read"),
                     row("SequentialCheck", "sequential register", "read"),
                     row("SessionGuarantees", "monotonic-reads", "read"),

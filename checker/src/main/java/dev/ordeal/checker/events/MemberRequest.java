@@ -9,11 +9,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The event that says which role Ordeal wants a node to have from now on. Ordeal repeats its request until the leader shows that role,
 /// and records only the first one. Every node is wanted as a voter at first.
-public record MemberRequest(long timeNanos, String node, Role role) {
+///
+/// @param isContested whether an earlier request for another role may still take effect, because it has had no answer
+public record MemberRequest(long timeNanos, String node, Role role, boolean isContested) {
     private static final String EVENT = "member-request";
+    private static final String CONTESTED = "contested";
 
     public enum Role {
         VOTER,
@@ -28,9 +32,17 @@ public record MemberRequest(long timeNanos, String node, Role role) {
         }
     }
 
+    public MemberRequest(long timeNanos, String node, Role role) {
+        this(timeNanos, node, role, false);
+    }
+
     public NemesisEvent toEvent() {
-        return new Foreign(
-                timeNanos, EVENT, new TreeMap<>(Map.of("node", node, "role", role.word())));
+        Map<String, @Nullable Object> fields =
+                new TreeMap<>(Map.of("node", node, "role", role.word()));
+        if (isContested) {
+            fields.put(CONTESTED, true);
+        }
+        return new Foreign(timeNanos, EVENT, fields);
     }
 
     public static List<MemberRequest> allIn(History history) {
@@ -45,7 +57,8 @@ public record MemberRequest(long timeNanos, String node, Role role) {
             return Stream.of(Role.values())
                     .filter(role -> role.word().equals(fields.get("role")))
                     .findFirst()
-                    .map(role -> new MemberRequest(nanos, node, role));
+                    .map(role ->
+                            new MemberRequest(nanos, node, role, fields.containsKey(CONTESTED)));
         }
         return Optional.empty();
     }

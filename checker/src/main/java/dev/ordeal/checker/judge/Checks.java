@@ -30,6 +30,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Vocabulary;
 import dev.ordeal.checker.model.Model;
 import dev.ordeal.checker.nodes.Invariants;
+import dev.ordeal.checker.nodes.MemberChanges;
 import dev.ordeal.checker.nodes.NodeChecks;
 import dev.ordeal.checker.nodes.NodeFailures;
 import dev.ordeal.checker.nodes.RemovedNodes;
@@ -79,6 +80,8 @@ public final class Checks {
                     one(name, (run, budget) -> RepeatedAnswers.check(run.history()));
             case NodeFailures.NAME -> one(name, (run, budget) -> NodeFailures.check(run.history()));
             case Invariants.NAME -> one(name, (run, budget) -> Invariants.check(run.history()));
+            case MemberChanges.NAME ->
+                    one(name, (run, budget) -> MemberChanges.check(run.history()));
             case RemovedNodes.NAME -> one(name, (run, budget) -> RemovedNodes.check(run.history()));
             default ->
                     LinearizableCheck.named(name, engine, this::committed)

@@ -23,7 +23,7 @@ public final class Invariants {
     private Invariants() {}
 
     public static Finding check(History history) {
-        Predicate<String> selected = rule -> !rule.equals(RepeatedAnswers.RULE);
+        Predicate<String> selected = rule -> !RepeatedAnswers.RULES.contains(rule);
         Compared compared = Compared.of(history.size(), Unit.OPERATION);
         return check(
                 history,

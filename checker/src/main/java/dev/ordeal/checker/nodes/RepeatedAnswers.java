@@ -7,14 +7,20 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Foreign;
 import java.util.Map;
+import java.util.Set;
 
-/// Reports repeated requests that were answered differently from the first time. A system that carries out a request once, however
+/// Reports repeated requests that were answered differently from the first time, or took effect again. A system that carries out a request once, however
 /// often it is sent, also remembers its answer.
 public final class RepeatedAnswers {
     public static final String NAME = "repeated answers";
 
     /// The rule in the record of a run.
     public static final String RULE = "a repeated command has the answer of the first";
+
+    /// The rule that a probe has seen broken if a key changed while it only repeated a request.
+    public static final String ONCE = "a repeated command takes effect once";
+
+    static final Set<String> RULES = Set.of(RULE, ONCE);
 
     private static final String EVENT = "repetitions";
 
@@ -38,8 +44,8 @@ public final class RepeatedAnswers {
         return Invariants.check(
                 history,
                 NAME,
-                RULE::equals,
-                compared.words(Unit.REPETITION) + " of a request had the answer of the first",
+                RULES::contains,
+                compared.words(Unit.REPETITION) + " of a request agreed with the first",
                 compared);
     }
 }

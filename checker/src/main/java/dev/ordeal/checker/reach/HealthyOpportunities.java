@@ -38,7 +38,13 @@ record HealthyOpportunities(History history, KeyCalls key) {
                     UNWRITTEN_WRITE,
                     UNSYNCED_WRITE,
                     WRONG_AFTER_CATCH_UP,
-                    WRONG_SNAPSHOT ->
+                    WRONG_SNAPSHOT,
+                    REPEAT_APPLIED,
+                    REPEAT_AFTER_FAILOVER,
+                    REPEAT_AFTER_RESTART,
+                    REPEAT_AFTER_SNAPSHOT,
+                    MEMBERS_LOST_IN_RESTART,
+                    MEMBERS_LOST_IN_SNAPSHOT ->
                     0;
         };
     }

@@ -3,21 +3,30 @@ package dev.ordeal.checker.reach;
 import static dev.ordeal.checker.reach.Premise.CAN_REPLACE_LEADER;
 import static dev.ordeal.checker.reach.Premise.CAN_SPARE_NODE;
 import static dev.ordeal.checker.reach.Premise.CLIENTS_STAY;
+import static dev.ordeal.checker.reach.Premise.COMMITS_WITHOUT_NODE;
 import static dev.ordeal.checker.reach.Premise.CUTS_ALL_POWER;
 import static dev.ordeal.checker.reach.Premise.CUTS_FOLLOWER;
 import static dev.ordeal.checker.reach.Premise.CUTS_LEADER;
+import static dev.ordeal.checker.reach.Premise.DEDUPLICATES;
 import static dev.ordeal.checker.reach.Premise.FAILS_OVER;
+import static dev.ordeal.checker.reach.Premise.FINISHES_PROBE;
 import static dev.ordeal.checker.reach.Premise.HAS_FRESH_KEYS;
 import static dev.ordeal.checker.reach.Premise.HAS_REPLICAS;
+import static dev.ordeal.checker.reach.Premise.HOLDS_CHANGE;
 import static dev.ordeal.checker.reach.Premise.ISOLATES_FOLLOWER;
 import static dev.ordeal.checker.reach.Premise.ISOLATES_LEADER;
+import static dev.ordeal.checker.reach.Premise.KEEPS_MEMBERS;
 import static dev.ordeal.checker.reach.Premise.KILLS_ALL;
 import static dev.ordeal.checker.reach.Premise.KNOWS_LEADER;
 import static dev.ordeal.checker.reach.Premise.MAJORITY_WRITES;
 import static dev.ordeal.checker.reach.Premise.MAY_PROLONG_STRIKES;
+import static dev.ordeal.checker.reach.Premise.REPEATS_REQUESTS;
+import static dev.ordeal.checker.reach.Premise.RESTARTS_MEMBER;
 import static dev.ordeal.checker.reach.Premise.RETURNED_NODE_LEADS;
 import static dev.ordeal.checker.reach.Premise.SENDS_SNAPSHOT;
 import static dev.ordeal.checker.reach.Premise.SETS_IF_ABSENT;
+import static dev.ordeal.checker.reach.Premise.SHOWS_SECOND_EFFECT;
+import static dev.ordeal.checker.reach.Premise.TAKES_FOLLOWER_AWAY;
 import static dev.ordeal.checker.reach.Premise.TAKES_NODE_AWAY;
 
 import java.util.List;
@@ -136,7 +145,72 @@ public enum Mistake {
             KNOWS_LEADER,
             HAS_FRESH_KEYS,
             CAN_SPARE_NODE,
-            RETURNED_NODE_LEADS);
+            RETURNED_NODE_LEADS),
+
+    /// Each kind of change was sent again with its number, to a node that served the operations before and after the copy.
+    REPEAT_APPLIED(
+            "a request that is sent again takes effect twice",
+            DEDUPLICATES,
+            SHOWS_SECOND_EFFECT,
+            HAS_FRESH_KEYS,
+            REPEATS_REQUESTS),
+
+    /// The same when another node led than at the time of the first answer.
+    REPEAT_AFTER_FAILOVER(
+            "a new leader applies a repeated request again",
+            HAS_REPLICAS,
+            CUTS_LEADER,
+            MAY_PROLONG_STRIKES,
+            KNOWS_LEADER,
+            HAS_FRESH_KEYS,
+            REPEATS_REQUESTS,
+            CAN_SPARE_NODE,
+            FAILS_OVER),
+
+    /// The same after all nodes had crashed.
+    REPEAT_AFTER_RESTART(
+            "a restarted node applies a repeated request again",
+            KILLS_ALL,
+            HAS_FRESH_KEYS,
+            REPEATS_REQUESTS),
+
+    /// The same at a leader that was away at the time of the first answer, and had caught up by a snapshot.
+    REPEAT_AFTER_SNAPSHOT(
+            "a snapshot lacks the requests that were applied",
+            HAS_REPLICAS,
+            TAKES_NODE_AWAY,
+            MAY_PROLONG_STRIKES,
+            SENDS_SNAPSHOT,
+            CAN_REPLACE_LEADER,
+            KNOWS_LEADER,
+            HAS_FRESH_KEYS,
+            REPEATS_REQUESTS,
+            CAN_SPARE_NODE,
+            RETURNED_NODE_LEADS,
+            FINISHES_PROBE),
+
+    /// A node was restarted after a removal had been committed, and then served as the leader and listed its members. So was one after
+    /// an addition.
+    MEMBERS_LOST_IN_RESTART(
+            "a restart undoes a change of members",
+            KEEPS_MEMBERS,
+            HAS_REPLICAS,
+            HOLDS_CHANGE,
+            RESTARTS_MEMBER,
+            MAY_PROLONG_STRIKES,
+            FINISHES_PROBE),
+
+    /// A node was away while a change was committed. It caught up by a snapshot, and then served as the leader and listed its members.
+    MEMBERS_LOST_IN_SNAPSHOT(
+            "a snapshot lacks a change of members",
+            KEEPS_MEMBERS,
+            HAS_REPLICAS,
+            HOLDS_CHANGE,
+            TAKES_FOLLOWER_AWAY,
+            MAY_PROLONG_STRIKES,
+            COMMITS_WITHOUT_NODE,
+            SENDS_SNAPSHOT,
+            FINISHES_PROBE);
 
     /// The mistakes of a system whose reads must be linearizable.
     public static final List<Mistake> OF_READS = List.of(STALE_READ, ISOLATED_READ, DEPOSED_READ);
@@ -147,6 +221,18 @@ public enum Mistake {
 
     /// The mistakes of a node that catches up with the others after it was away.
     public static final List<Mistake> OF_CATCH_UP = List.of(WRONG_AFTER_CATCH_UP, WRONG_SNAPSHOT);
+
+    /// The mistakes of a system that promises to apply a repeated request only once.
+    public static final List<Mistake> OF_RETRIES =
+            List.of(
+                    REPEAT_APPLIED,
+                    REPEAT_AFTER_FAILOVER,
+                    REPEAT_AFTER_RESTART,
+                    REPEAT_AFTER_SNAPSHOT);
+
+    /// The mistakes of a system whose members can change.
+    public static final List<Mistake> OF_MEMBERS =
+            List.of(MEMBERS_LOST_IN_RESTART, MEMBERS_LOST_IN_SNAPSHOT);
 
     private final String words;
 
@@ -181,14 +267,18 @@ public enum Mistake {
     /// Whether an opportunity needs a strike. The others come from the probe before the load.
     public boolean needsStrike() {
         return this != STALE_READ
-                && Stream.of(OF_READS, OF_WRITES, OF_CATCH_UP)
+                && this != REPEAT_APPLIED
+                && Stream.of(OF_READS, OF_WRITES, OF_CATCH_UP, OF_RETRIES, OF_MEMBERS)
                         .anyMatch(group -> group.contains(this));
     }
 
     /// The premise that the plan has the probe for this mistake.
     Premise premiseOfProbe() {
-        if (OF_CATCH_UP.contains(this)) {
+        if (OF_CATCH_UP.contains(this) || this == REPEAT_AFTER_SNAPSHOT) {
             return Premise.PROBES_CATCH_UP;
+        }
+        if (OF_MEMBERS.contains(this) || this == REPEAT_APPLIED) {
+            return Premise.PROBES_PROMISES;
         }
         return needsStrike() ? Premise.PROBES_STRIKES : Premise.HAS_PROBES;
     }

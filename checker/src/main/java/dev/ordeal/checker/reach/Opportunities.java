@@ -20,6 +20,7 @@ final class Opportunities {
     private final Probing probing;
     private final List<Outage> isolations;
     private final List<CatchUpResult> catchUps;
+    private final PromiseOpportunities promises;
     private final boolean canSpareNode;
     private final Map<Mistake, Long> counts = new EnumMap<>(Mistake.class);
 
@@ -72,6 +73,8 @@ final class Opportunities {
                                         outage -> outage.othersWroteNanos() - outage.inForceNanos())
                                 .min()
                                 .orElse(0));
+        this.promises = new PromiseOpportunities(history, probing);
+        counts.putAll(promises.counts());
         this.catchUps = CatchUpResult.readAll(history);
         catchUps.forEach(catchUp -> countCatchUp(catchUp, calls));
         outages.forEach(this::index);
@@ -332,7 +335,10 @@ final class Opportunities {
         // What the record shows of a system means little unless a probe has tried it.
         return Stream.concat(mistake.premises().stream(), Stream.of(Premise.IS_JUDGED, probe))
                 .filter(premise -> !holds(premise, mistake))
-                .min(Comparator.comparing(premise -> !premise.isUsersChoice() && premise != probe));
+                .min(
+                        Comparator.comparing((Premise premise) -> !premise.isSetting())
+                                .thenComparing(
+                                        premise -> !premise.isUsersChoice() && premise != probe));
     }
 
     private boolean holds(Premise premise, Mistake mistake) {
@@ -349,6 +355,14 @@ final class Opportunities {
                     MAY_PROLONG_STRIKES,
                     CAN_REPLACE_LEADER,
                     HAS_PROBES,
+                    DEDUPLICATES,
+                    SHOWS_SECOND_EFFECT,
+                    KEEPS_MEMBERS,
+                    HOLDS_CHANGE,
+                    RESTARTS_MEMBER,
+                    TAKES_FOLLOWER_AWAY,
+                    COMMITS_WITHOUT_NODE,
+                    PROBES_PROMISES,
                     PROBES_STRIKES,
                     PROBES_CATCH_UP,
                     CUTS_IN_HALVES,
@@ -373,7 +387,10 @@ final class Opportunities {
                             isolations.stream().filter(outage -> !outage.hitsLeader()).toList());
             // Without a result, the probe has failed, and the mistake lacks its opportunity.
             case SENDS_SNAPSHOT ->
-                    catchUps.isEmpty() || catchUps.stream().anyMatch(CatchUpResult::hadSnapshot);
+                    Mistake.OF_MEMBERS.contains(mistake)
+                            ? promises.maySendSnapshot()
+                            : catchUps.isEmpty()
+                                    || catchUps.stream().anyMatch(CatchUpResult::hadSnapshot);
             case RETURNED_NODE_LEADS ->
                     catchUps.isEmpty() || catchUps.stream().anyMatch(CatchUpResult::hasLed);
             case CHOOSES_OPERATIONS -> !UnprobedLoad.isIn(history);
@@ -381,6 +398,8 @@ final class Opportunities {
             case CAN_SPARE_NODE -> canSpareNode;
             case CLIENTS_STAY ->
                     !(hasBypassedNode || driver.picksItsNode()) || isHiddenByLeakyCuts(mistake);
+            case REPEATS_REQUESTS -> promises.counts().containsKey(Mistake.REPEAT_APPLIED);
+            case FINISHES_PROBE -> counts.getOrDefault(mistake, 0L) > 0;
             case SETS_IF_ABSENT -> hasAnsweredSetIfAbsent;
         };
     }

@@ -60,6 +60,36 @@ public enum Premise {
     /// A compare-and-set that expected no value was answered.
     SETS_IF_ABSENT("no such compare-and-set was answered"),
 
+    /// The user has not taken back the promise that numbered requests make.
+    DEDUPLICATES("the description has  deduplicates: false"),
+
+    /// The checks of the workload would notice that a change has taken effect twice.
+    SHOWS_SECOND_EFFECT(
+            "these checks would not show it: run register or counter, with linearizable reads"),
+
+    /// Before the load, a node took the requests of the clients that a probe had added, and these could be sent again.
+    REPEATS_REQUESTS("no request of a new client was acknowledged and could be sent again"),
+
+    /// The user has not said that the system changes its members by itself.
+    KEEPS_MEMBERS("the system has  changes_by_itself: true"),
+
+    /// A requested fault can remove or demote any node, and no fault that damages files keeps it from coming first.
+    HOLDS_CHANGE("no removal was held: use --faults membership, without file or disk:flip"),
+
+    RESTARTS_MEMBER("no requested fault restarts a node, as --faults kill does"),
+
+    TAKES_FOLLOWER_AWAY(
+            "no requested fault takes a follower away, as --faults partition or kill does"),
+
+    /// The cluster can commit a removal while a further node is away.
+    COMMITS_WITHOUT_NODE("three nodes cannot remove one while another is away: use --nodes 5"),
+
+    /// The probe has made its opportunity. It is not tried again, so its failure leaves the mistake out.
+    FINISHES_PROBE("its probe did not get through"),
+
+    /// The plan has the probes of retries and members.
+    PROBES_PROMISES("the plan has no probe for it"),
+
     /// The runner sends the operations, and so can aim them at an isolated node.
     CHOOSES_OPERATIONS("the test's own clients choose the operations, so no probe can be sent"),
 
@@ -135,6 +165,11 @@ public enum Premise {
         return mistake == Mistake.UNSYNCED_WRITE ? NEEDS_LEADERS_SYNC : NEEDS_LEADERS_WRITE;
     }
 
+    /// Whether a setting decides it that turns a check off. The verdict names such a premise before any other.
+    boolean isSetting() {
+        return this == DEDUPLICATES || this == KEEPS_MEMBERS;
+    }
+
     /// Whether the user decides it by the choice of nodes, faults, settings and checks, and so needs no reminder in the verdict.
     boolean isUsersChoice() {
         return switch (this) {
@@ -149,6 +184,11 @@ public enum Premise {
                     MAY_PROLONG_STRIKES,
                     CAN_REPLACE_LEADER,
                     SENDS_SNAPSHOT,
+                    SHOWS_SECOND_EFFECT,
+                    HOLDS_CHANGE,
+                    RESTARTS_MEMBER,
+                    TAKES_FOLLOWER_AWAY,
+                    COMMITS_WITHOUT_NODE,
                     CUTS_IN_HALVES,
                     RESTARTS_NODES,
                     PROBES_HARDEST_CASES,
@@ -169,6 +209,11 @@ public enum Premise {
                     HAS_FRESH_KEYS,
                     SETS_IF_ABSENT,
                     CHOOSES_OPERATIONS,
+                    DEDUPLICATES,
+                    REPEATS_REQUESTS,
+                    KEEPS_MEMBERS,
+                    FINISHES_PROBE,
+                    PROBES_PROMISES,
                     RETURNED_NODE_LEADS,
                     HAS_PROBES,
                     PROBES_STRIKES,
