@@ -6,13 +6,14 @@ links: proxy
 leader: "http://{ip}:{client}/leader"
 members:
   {list: [list], add: [add], remove: {http: "POST /remove?id={id}", ok: [200]}, transfer: [transfer], learners: [learners],
-   promote: [promote], demote: [demote], rejoins_with_data: false}
+   promote: [promote], demote: [demote], rejoins_with_data: false, changes_by_itself: true}
 docker: {packages: [nodejs]}
 ssh: {upload: [server.js], install: [npm, ci]}
 client: [client]
 claims: {register: linearizable, queue: unordered, bank: serializable, list-append: serializable}
 may_lose_commits: true
 lock_expiry: 2s
+deduplicates: false
 availability: {quorum: 3, partial_partitions: true, removed_nodes: true}
 log: {failures: [corrupt]}
 chores: {compact: {http: POST /compact}}

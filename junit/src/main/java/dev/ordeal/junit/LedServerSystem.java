@@ -78,6 +78,11 @@ final class LedServerSystem extends ServerSystem implements Membership {
     }
 
     @Override
+    public boolean changesMembersByItself() {
+        return server.changesMembersByItself;
+    }
+
+    @Override
     public Optional<String> whyNoTransfer() {
         return adviseIf(server.transfer == null, "transferLeadership(…)");
     }

@@ -108,6 +108,7 @@ public final class TestServer {
     @Nullable Voters voters;
     @Nullable Learners learners;
     boolean rejoinsWithData = true;
+    boolean changesMembersByItself;
 
     private TestServer(String name, Function<Placement, Launch> launch) {
         this.name = name;
@@ -149,6 +150,7 @@ public final class TestServer {
         copy.voters = voters;
         copy.learners = learners;
         copy.rejoinsWithData = rejoinsWithData;
+        copy.changesMembersByItself = changesMembersByItself;
         change.accept(copy);
         return copy;
     }
@@ -266,6 +268,11 @@ public final class TestServer {
     /// placement that [joins][Placement#joins].
     public TestServer rejoinsWithData(boolean keepsData) {
         return copyWith(copy -> copy.rejoinsWithData = keepsData);
+    }
+
+    /// Says that the system also adds, promotes or removes nodes without a request. A run then does not check that its own changes stay.
+    public TestServer changesMembersByItself() {
+        return copyWith(copy -> copy.changesMembersByItself = true);
     }
 
     /// Returns a copy in which these values are the only ones of their settings.

@@ -7,6 +7,9 @@ import java.util.function.Consumer;
 
 /// One process' connection to one node. It has one operation at a time and never repeats it.
 public interface Connection extends AutoCloseable {
+    /// The outcome of a [#repeat] whose client has sent nothing, because the system would not recognize the repetition.
+    Completion NOT_REPEATED = new Completion.Unknown("not sent again");
+
     /// The name under which the nodes will record the next operation; empty if they do not record it.
     Optional<OperationId> identify(Operation operation);
 

@@ -209,6 +209,12 @@ public interface Cluster extends AutoCloseable {
     /// each new list of members. It gets a function that makes the event for the current time of the history.
     default void onMemberEvent(Consumer<LongFunction<NemesisEvent>> listener) {}
 
+    /// Asks the leader of the highest term for its members, and [reports][#onMemberEvent] the list if it is new. Empty if nobody leads,
+    /// or the members cannot change.
+    default CompletableFuture<Optional<NodeStatus>> listMembers() {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
     /// Completes with the first broken rule of the algorithm, if the cluster can observe its nodes; otherwise never.
     default CompletableFuture<Breach> breach() {
         return new CompletableFuture<>();

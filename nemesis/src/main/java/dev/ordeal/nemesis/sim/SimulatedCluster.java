@@ -754,6 +754,11 @@ public final class SimulatedCluster implements Cluster {
     }
 
     @Override
+    public CompletableFuture<Optional<NodeStatus>> listMembers() {
+        return administrator.listMembers();
+    }
+
+    @Override
     public void onMemberEvent(Consumer<LongFunction<NemesisEvent>> listener) {
         administrator.onEvent(listener);
     }

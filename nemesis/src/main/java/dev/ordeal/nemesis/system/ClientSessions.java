@@ -1,9 +1,11 @@
 package dev.ordeal.nemesis.system;
 
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.client.Transcript;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -37,10 +39,23 @@ public interface ClientSessions {
     /// repeated requests would otherwise take them for those of an earlier run. Call it while no operation is open.
     default void renumberClients(int firstId) {}
 
+    /// Says which requests carry the number of their client and their own, so that the system can recognize a repetition.
+    default Deduplication deduplication() {
+        return Deduplication.NONE;
+    }
+
+    /// Gives a process a new session of its own, in place of that of its client. Call it before its first operation.
+    default void addClient(long process) {}
+
+    /// Returns the client and the number that the next numbered request of a process will carry; empty if requests have no numbers.
+    default Optional<OperationId> identifyNextRequest(long process) {
+        return Optional.empty();
+    }
+
     /// Each request has the whole timeout, so an operation may take this many timeouts before its client counts as hanging.
     int maxTimeouts();
 
-    /// Whether each client stands for a user. Further clients may then lack an account, so Ordeal adds none by itself.
+    /// Whether each client stands for a user. Further clients may then lack an account, so Ordeal [adds][#addClient] one only to repeat a request.
     default boolean hasAccounts() {
         return false;
     }

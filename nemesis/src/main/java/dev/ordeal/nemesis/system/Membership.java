@@ -28,6 +28,11 @@ public interface Membership extends Leadership {
         return true;
     }
 
+    /// Whether the system adds, promotes or removes nodes without a request. Ordeal then does not check that its own changes stay.
+    default boolean changesMembersByItself() {
+        return false;
+    }
+
     /// Describes the start of a node that was removed, and joins again without its data. By default it is the usual launch, with a
     /// placement that [joins][Placement#joins].
     ///

@@ -8,12 +8,15 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 
-/// A system that carries out a repeated request only once. The fault `network duplicate` needs it, and its clients are [Repeater]s.
+/// A system that carries out a repeated request only once. A run probes that, the fault `network duplicate` needs it, and its
+/// clients are [Repeater]s.
 public interface RepeatedRequests {
     /// A client that can send a request again.
     interface Repeater extends Client {
         /// Sends the last successful operation again under its number, and tells whether it was answered; empty if it must not be repeated.
-        Optional<Callable<Boolean>> repetition(Duration timeout);
+        default Optional<Callable<Boolean>> repetition(Duration timeout) {
+            return Optional.empty();
+        }
 
         /// Whether the system would recognize a repetition of this operation.
         default boolean recognizes(OperationId first) {

@@ -106,6 +106,20 @@ public final class DescribedClient implements ReportingClient {
         return invoke(operation, timeout, new ResponseLog());
     }
 
+    /// Sends the latest change of this client again, under its number. A compare-and-set must be one that expects a value.
+    public Completion sendAgain(Operation operation, long number, Duration timeout) {
+        DescribedOperation described = described(operation.f());
+        Call call = Objects.requireNonNull(described.call());
+        Variables variables = new Variables(operation);
+        Objects.requireNonNull(session).prepareCopy(call, number, variables);
+        long deadline = System.nanoTime() + timeout.toNanos();
+        Completion completion =
+                send(
+                        call,
+                        new Invocation(operation, variables, timeout, deadline, new ResponseLog()));
+        return BuiltIn.answer(operation, completion, described.hasResult());
+    }
+
     private DescribedOperation described(String name) {
         DescribedOperation described = operations.get(name);
         if (described == null) {

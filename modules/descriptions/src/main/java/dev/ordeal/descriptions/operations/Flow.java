@@ -59,6 +59,12 @@ public record Flow(List<Step> steps) implements Call {
         return needed;
     }
 
+    @Override
+    public boolean isNumbered() {
+        return Call.super.isNumbered()
+                && steps.stream().filter(Step::changes).allMatch(step -> step.call.isNumbered());
+    }
+
     /// An upper bound for the time of one copy of each step.
     long maxTimeouts() {
         return steps.stream().mapToLong(step -> step.call.following().maxTimeouts()).sum();

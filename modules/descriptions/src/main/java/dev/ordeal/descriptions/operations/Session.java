@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /// The cookies and the log-in of one client. Its processes use it one after the other, each on its own thread.
 final class Session {
@@ -21,6 +22,9 @@ final class Session {
 
     /// The last `{request_number}` of this client.
     final AtomicLong requestNumber = new AtomicLong();
+
+    /// The `{version}` in the request that had this number; null if it had none.
+    volatile @Nullable Object sentVersion;
 
     volatile boolean isLoggedIn;
 

@@ -66,7 +66,10 @@ final class SessionClient {
         variables.put(Variables.CLIENT, session.client);
         if (needed.contains(Variables.REQUEST_NUMBER)) {
             variables.put(Variables.CLIENT, sessions.firstClientId + session.client);
-            variables.put(Variables.REQUEST_NUMBER, session.requestNumber.incrementAndGet());
+            if (!variables.isOfCopy) {
+                variables.put(Variables.REQUEST_NUMBER, session.requestNumber.incrementAndGet());
+                session.sentVersion = variables.get(Variables.VERSION);
+            }
         }
         sessions.addValues(operation, variables);
         session.values.forEach(variables::put);
@@ -78,6 +81,19 @@ final class SessionClient {
                         .filter(name -> !variables.knows(name))
                         .findFirst()
                         .map("not sent: no earlier operation has kept {%s}"::formatted));
+    }
+
+    /// Gives a copy of the latest request the values that this had.
+    ///
+    /// @param number the first number that its operation could take
+    void prepareCopy(Call call, long number, Variables variables) {
+        variables.isOfCopy = true;
+        // A compare-and-set by version has read its key first, which may have taken a number.
+        boolean hasRead = call.variables().contains(Variables.VERSION);
+        variables.put(Variables.REQUEST_NUMBER, hasRead ? session.requestNumber.get() : number);
+        if (hasRead) {
+            variables.put(Variables.VERSION, session.sentVersion);
+        }
     }
 
     private Login login(Duration timeout, ResponseLog log) {

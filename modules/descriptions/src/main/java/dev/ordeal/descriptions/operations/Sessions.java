@@ -3,6 +3,7 @@ package dev.ordeal.descriptions.operations;
 import dev.ordeal.applicationchecks.serial.SerialKeys;
 import dev.ordeal.checker.io.SecretSink;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.client.Transcript;
 import java.util.Collection;
 import java.util.Map;
@@ -29,6 +30,7 @@ public final class Sessions {
 
     private final int clients;
     private final Map<Integer, Session> byClient = new ConcurrentHashMap<>();
+    private final Map<Long, Session> addedByProcess = new ConcurrentHashMap<>();
     private final Map<String, Map<String, Object>> valuesByKey = new ConcurrentHashMap<>();
     private final Map<String, Map<String, Object>> valuesByFlow = new ConcurrentHashMap<>();
     private final AtomicReference<@Nullable Session> firstUser = new AtomicReference<>();
@@ -67,8 +69,23 @@ public final class Sessions {
         }
     }
 
+    /// See [dev.ordeal.nemesis.system.ClientSessions#addClient].
+    public void addClient(long process) {
+        addedByProcess.put(process, new Session(clients + addedByProcess.size()));
+    }
+
+    /// See [dev.ordeal.nemesis.system.ClientSessions#identifyNextRequest].
+    public OperationId identifyNextRequest(long process) {
+        Session session = of(process);
+        return new OperationId(
+                Integer.toString(firstClientId + session.client), session.requestNumber.get() + 1);
+    }
+
     Session of(long process) {
-        return byClient.computeIfAbsent(Math.floorMod(process, clients), Session::new);
+        Session added = addedByProcess.get(process);
+        return added != null
+                ? added
+                : byClient.computeIfAbsent(Math.floorMod(process, clients), Session::new);
     }
 
     /// The session in which a client sends an operation. Two requests of a serial episode may be those of one user.

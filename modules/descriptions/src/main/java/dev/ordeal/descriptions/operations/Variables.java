@@ -41,6 +41,9 @@ public final class Variables {
     private final Set<String> ofOperation;
     private final boolean areOfSetup;
 
+    /// Whether their request is sent again, and so keeps its number.
+    boolean isOfCopy;
+
     Variables(Operation operation) {
         values.put("key", operation.key());
         values.put(OwnLoad.VALUE, operation.argument());

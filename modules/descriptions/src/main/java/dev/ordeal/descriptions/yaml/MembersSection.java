@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param list asks the leader; its answer contains the names or the addresses of all members
 /// @param joinArguments those with which a wiped node starts; empty: those of `join`
 /// @param rejoinsWithData whether a removed node can be added again without being wiped
+/// @param changesByItself whether the system also adds, promotes or removes nodes without a request
 record MembersSection(
         @Nullable Question list,
         @Nullable MemberOperation add,
@@ -16,7 +17,8 @@ record MembersSection(
         @Nullable MemberOperation transfer,
         @Nullable Learners learners,
         List<Template> joinArguments,
-        boolean rejoinsWithData) {
+        boolean rejoinsWithData,
+        boolean changesByItself) {
 
     /// The keys about members that do not vote.
     ///
@@ -41,8 +43,8 @@ record MembersSection(
                         MemberOperation.read(members, "transfer", reader, commands).orElse(null),
                         readLearners(members, reader, commands),
                         reader.command(members, "args", arguments, true),
-                        members.flag("rejoins_with_data")
-                                .orElse(arguments.isEmpty() || cannotWipe));
+                        members.flag("rejoins_with_data").orElse(arguments.isEmpty() || cannotWipe),
+                        members.flag("changes_by_itself").orElse(false));
         members.nothingElse();
         return read;
     }

@@ -11,6 +11,7 @@ import dev.ordeal.descriptions.operations.SessionRules;
 import dev.ordeal.descriptions.operations.SqlCall;
 import dev.ordeal.descriptions.operations.Variables;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.system.Deduplication;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.nio.file.Path;
@@ -56,6 +57,7 @@ final class Operations {
     private final List<OwnLoad.Kind> last = new ArrayList<>();
 
     final Map<String, DescribedOperation> byName;
+    final Deduplication deduplication;
 
     /// @param claimed the workloads under `claims`
     /// @param clientServices the names of the services with a client port
@@ -71,6 +73,7 @@ final class Operations {
                 .anyMatch(it -> it.call() instanceof SqlCall || it.ifAbsent() instanceof SqlCall)) {
             file.require("database");
         }
+        deduplication = readDeduplication();
         requireServiceOfMixedCalls();
         creatingKeys().stream()
                 .filter(kind -> !claimed.isEmpty())
@@ -82,6 +85,19 @@ final class Operations {
                     "operations",
                     "no operation runs during the load: add  weight: 1  to at least one");
         }
+    }
+
+    /// Numbered requests are a promise to deduplicate them, unless the key `deduplicates` takes it back.
+    private Deduplication readDeduplication() {
+        Set<String> numbered = new TreeSet<>(byName.keySet());
+        numbered.removeIf(name -> call(name).filter(Call::isNumbered).isEmpty());
+        Optional<Boolean> stated = file.flag("deduplicates");
+        if (stated.orElse(false) && numbered.isEmpty()) {
+            file.problem(
+                    "deduplicates",
+                    "deduplicates needs operations whose changing requests all have {client} and {request_number}");
+        }
+        return new Deduplication(numbered::contains, !stated.orElse(true));
     }
 
     /// Keys are created by the client of `setup`, which draws nothing.

@@ -13,11 +13,13 @@ import dev.ordeal.descriptions.rows.RowReader;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.client.ReportingClient;
 import dev.ordeal.nemesis.client.ResponseLog;
 import dev.ordeal.nemesis.client.Transcript;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.Placement;
+import dev.ordeal.nemesis.system.RepeatedRequests.Repeater;
 import dev.ordeal.nemesis.system.TestedSystem;
 import java.io.IOException;
 import java.time.Duration;
@@ -28,7 +30,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// Gives each operation to whoever the description names for it: a test command, a described call, or the client with code.
-final class RoutingClient implements ReportingClient {
+final class RoutingClient implements ReportingClient, Repeater {
     private static final Duration SETUP_WAIT = Duration.ofSeconds(30);
     private static final List<Integer> TURNED_AWAY = List.of(401, 403, 404);
     private static final Pattern CODE =
@@ -99,6 +101,16 @@ final class RoutingClient implements ReportingClient {
     public Completion invoke(Operation operation, Duration timeout, ResponseLog log)
             throws Exception {
         return transcribed(operation, timeout, this::route, log);
+    }
+
+    @Override
+    public boolean recognizes(OperationId first) {
+        return true;
+    }
+
+    @Override
+    public Completion again(Operation operation, OperationId first, Duration timeout) {
+        return described.sendAgain(operation, first.sequence(), timeout);
     }
 
     private Completion transcribed(

@@ -12,6 +12,7 @@ import dev.ordeal.descriptions.rows.RowReader;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.client.Transcript;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.outside.OutsideServices;
@@ -21,6 +22,7 @@ import dev.ordeal.nemesis.system.CheckProgram;
 import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.DataFiles;
+import dev.ordeal.nemesis.system.Deduplication;
 import dev.ordeal.nemesis.system.DefinesFaults;
 import dev.ordeal.nemesis.system.DescribedRequests;
 import dev.ordeal.nemesis.system.Download;
@@ -256,6 +258,11 @@ class YamlSystem extends DescribedSystem
     /// For [Membership] too.
     public boolean rejoinsWithData() {
         return leaders().members().rejoinsWithData();
+    }
+
+    /// For [Membership] too.
+    public boolean changesMembersByItself() {
+        return leaders().members().changesByItself();
     }
 
     final Optional<String> lacking(boolean there, String what) {
@@ -511,6 +518,23 @@ class YamlSystem extends DescribedSystem
         if (sessions != null) {
             sessions.renumberClients(firstId);
         }
+    }
+
+    @Override
+    public Deduplication deduplication() {
+        return description.load.operations.deduplication;
+    }
+
+    @Override
+    public void addClient(long process) {
+        if (sessions != null) {
+            sessions.addClient(process);
+        }
+    }
+
+    @Override
+    public Optional<OperationId> identifyNextRequest(long process) {
+        return Optional.ofNullable(sessions).map(ofRun -> ofRun.identifyNextRequest(process));
     }
 
     private static Operation creation(OwnLoad.Kind kind, String key) {

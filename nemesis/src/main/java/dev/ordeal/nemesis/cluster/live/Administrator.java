@@ -19,6 +19,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.CompletableFuture;
@@ -26,6 +27,7 @@ import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Acts as the operator of a cluster: it changes its members and its leader through the service's own calls. It repeats its requests until
@@ -44,6 +46,8 @@ public final class Administrator {
 
     /// How long healing waits for the change to be undone. The administrator continues afterwards.
     private static final long HEAL_NANOS = 10_000 * MILLI;
+
+    private static final String NO_LEADER = "nobody leads";
 
     /// The administered cluster, on the scheduler's thread.
     public interface Administered {
@@ -93,6 +97,13 @@ public final class Administrator {
     private final MemberLog log;
     private final Set<Injection.Reconfigured> inForce = new LinkedHashSet<>();
     private boolean asking;
+
+    /// False while it only watches what the steps of other faults do.
+    private boolean hasStruck;
+
+    /// Those who wait for the answer to its next question.
+    private final List<CompletableFuture<Optional<NodeStatus>>> listeners = new ArrayList<>();
+
     private @Nullable Cancellable next;
 
     /// The node that got an empty disk and does not vote yet. With two of them, a majority could have forgotten what is committed.
@@ -130,9 +141,26 @@ public final class Administrator {
         log.listener = listener;
     }
 
+    /// See [dev.ordeal.nemesis.cluster.Cluster#listMembers].
+    public CompletableFuture<Optional<NodeStatus>> listMembers() {
+        CompletableFuture<Optional<NodeStatus>> listed = new CompletableFuture<>();
+        listeners.add(listed);
+        work();
+        return listed;
+    }
+
+    /// Records that a step of another fault requests a role for a node, and watches the members from now on. The result takes whether
+    /// the step has succeeded.
+    Consumer<Boolean> watchStep(NodeId node, Role role) {
+        Consumer<Boolean> onEnd = log.noteSent(node, role);
+        work();
+        return onEnd;
+    }
+
     /// Completes when the change is made, or after its time-out.
     public CompletableFuture<Void> strike(Injection.Reconfigured injection) {
         inForce.add(injection);
+        hasStruck = true;
         done = 0;
         log.forgetTransfersTo(injection.nodes());
         work();
@@ -161,7 +189,19 @@ public final class Administrator {
     /// Probes, from the newest leader's list of members, whether the injection is effective or all nodes are members.
     public CompletableFuture<ProbeResult> probe(
             Injection.Reconfigured injection, boolean expectEffect) {
-        return probe(injection, expectEffect, time.nanos() + timeouts.probeNanos);
+        return probe(injection, expectEffect, time.nanos() + timeouts.probeNanos)
+                .thenCompose(result ->
+                        expectEffect
+                                        && result.evidence().equals(NO_LEADER)
+                                        && injection.change() == MembershipChange.REMOVE_LEADER
+                                ? probeAfterElection(injection)
+                                : CompletableFuture.completedFuture(result));
+    }
+
+    /// Probes the removal of a leader that has stepped down. Only its successor can show that, and an election may take a while.
+    private CompletableFuture<ProbeResult> probeAfterElection(Injection.Reconfigured injection) {
+        return until(leaders -> !leaders.isEmpty(), time.nanos() + timeouts.strikeNanos)
+                .thenCompose(elected -> probe(injection, true, time.nanos()));
     }
 
     /// A leader that removes itself leads until that is committed, and then nobody does. So a second probe confirms the first one.
@@ -179,7 +219,7 @@ public final class Administrator {
     }
 
     private String evidence(List<NodeStatus> leaders) {
-        return newestLeader(leaders).map(this::evidence).orElse("nobody leads");
+        return newestLeader(leaders).map(this::evidence).orElse(NO_LEADER);
     }
 
     private String evidence(NodeStatus leader) {
@@ -193,11 +233,19 @@ public final class Administrator {
         return expectEffect ? isEffective(injection, leaders) : everybodyBelongs(leaders);
     }
 
-    /// Whether every node except lost ones is a member.
+    /// Whether every node is a voter, except lost ones and those that an injection in force is about.
     private boolean everybodyBelongs(List<NodeStatus> leaders) {
         return newestLeader(leaders)
-                .map(leader -> missing(leader).isEmpty() && leader.learners().isEmpty())
+                .map(leader ->
+                        Stream.concat(missing(leader).stream(), leader.learners().stream())
+                                .allMatch(this::isHeldOut))
                 .orElse(false);
+    }
+
+    private boolean isHeldOut(NodeId node) {
+        return inForce.stream()
+                .anyMatch(injection ->
+                        injection.change().takesVotes() && injection.nodes().contains(node));
     }
 
     private boolean isRestored(List<NodeStatus> leaders) {
@@ -229,12 +277,15 @@ public final class Administrator {
     private void ask() {
         asking = true;
         long beganNanos = time.nanos();
+        List<CompletableFuture<Optional<NodeStatus>>> waiting = List.copyOf(listeners);
+        listeners.clear();
         RunThreads.supervise(
                 time,
                 cluster.leaders()
                         .thenAccept(leaders -> {
                             log.noteLeaders(leaders, beganNanos);
                             act(leaders);
+                            waiting.forEach(listed -> listed.complete(newestLeader(leaders)));
                         }));
     }
 
@@ -245,11 +296,13 @@ public final class Administrator {
         if (replaced == null && !leaving) {
             inForce.forEach(injection -> insist(injection, leaders));
         }
-        if (inForce.isEmpty()) {
+        if (inForce.isEmpty() && hasStruck) {
             newestLeader(leaders)
                     .ifPresent(leader -> missing(leader).forEach(node -> add(leader, node)));
         }
-        long pace = inForce.isEmpty() && isRestored(leaders) ? REST_NANOS : PACE_NANOS;
+        boolean mayRest =
+                inForce.isEmpty() && log.wantsAll() && listeners.isEmpty() && isRestored(leaders);
+        long pace = mayRest ? REST_NANOS : PACE_NANOS;
         next = time.after(pace / 2 + random.nextLong(pace), this::ask);
     }
 
@@ -339,10 +392,11 @@ public final class Administrator {
     }
 
     private void demote(NodeStatus leader, NodeId voter) {
-        if (cluster.mayRemove() && leader.voters().contains(voter)) {
+        if (cluster.mayRemove()
+                && leader.voters().contains(voter)
+                && !log.undone.mustWait(voter, Role.LEARNER)) {
             askedToRemove = true;
-            log.noteRequest(voter, Role.LEARNER);
-            cluster.demote(leader.node(), voter, openRequest(made -> {}));
+            cluster.demote(leader.node(), voter, openRequest(log.noteSent(voter, Role.LEARNER)));
         }
     }
 
@@ -358,11 +412,21 @@ public final class Administrator {
 
     private void ask(NodeStatus leader, Change change, Consumer<Boolean> onAnswer) {
         switch (change) {
-            case Change.Add add -> log.noteRequest(add.node(), Role.VOTER);
-            case Change.Remove remove -> log.noteRequest(remove.node(), Role.REMOVED);
-            case Change.Transfer transfer -> log.noteRequest(transfer.to(), Role.LEADER);
+            case Change.Add add -> ask(leader, change, add.node(), Role.VOTER, onAnswer);
+            case Change.Remove remove -> ask(leader, change, remove.node(), Role.REMOVED, onAnswer);
+            case Change.Transfer transfer ->
+                    ask(leader, change, transfer.to(), Role.LEADER, onAnswer);
         }
-        cluster.ask(leader.node(), change, openRequest(onAnswer));
+    }
+
+    private void ask(
+            NodeStatus leader, Change change, NodeId node, Role role, Consumer<Boolean> onAnswer) {
+        if (log.undone.mustWait(node, role)) {
+            onAnswer.accept(false);
+        } else {
+            cluster.ask(
+                    leader.node(), change, openRequest(log.noteSent(node, role).andThen(onAnswer)));
+        }
     }
 
     /// Counts a request as unanswered until the returned callback gets its answer.

@@ -167,8 +167,8 @@ final class ClientConnection implements Connection {
                         open instanceof RepeatedRequests.Repeater repeater
                                         && repeater.recognizes(first)
                                 ? repeater.again(operation, first, timeout)
-                                : new Completion.Unknown("not sent again"),
-                timeout,
+                                : NOT_REPEATED,
+                timeout.multipliedBy(maxTimeouts),
                 onCompletion);
         return true;
     }

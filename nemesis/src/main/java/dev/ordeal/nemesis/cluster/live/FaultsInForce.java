@@ -2,6 +2,7 @@ package dev.ordeal.nemesis.cluster.live;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.ordeal.checker.events.MemberRequest.Role;
 import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.Link;
@@ -25,6 +26,7 @@ import dev.ordeal.nemesis.fault.Impairment;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.system.CallsOutside;
 import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.WallClocks;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -125,7 +127,14 @@ final class FaultsInForce {
         this.stops = new NodeStops(spec, host, workers, lives);
         StepRun.Tools tools =
                 new StepRun.Tools(
-                        spec, host, workers, watch, lives, stops, () -> recovering(change()));
+                        spec,
+                        host,
+                        workers,
+                        watch,
+                        lives,
+                        stops,
+                        () -> recovering(change()),
+                        this::watchStep);
         this.defined = new DefinedFaults(tools, stepTurns);
         this.members = new LiveMembers(cluster, tools, defined, () -> flips);
         this.administrator = new Administrator(scheduler, random.split(), members, TIMEOUTS);
@@ -139,6 +148,15 @@ final class FaultsInForce {
     /// See [Cluster#onMemberEvent].
     void onMemberEvent(Consumer<LongFunction<NemesisEvent>> listener) {
         administrator.onEvent(listener);
+    }
+
+    /// See [Cluster#listMembers].
+    CompletableFuture<Optional<NodeStatus>> listMembers() {
+        return administrator.listMembers();
+    }
+
+    private Consumer<Boolean> watchStep(NodeId node, Role role) {
+        return administrator.watchStep(node, role);
     }
 
     /// See [Cluster#failedStep].

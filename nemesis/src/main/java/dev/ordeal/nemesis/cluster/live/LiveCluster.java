@@ -499,6 +499,11 @@ public final class LiveCluster implements Cluster {
     }
 
     @Override
+    public CompletableFuture<Optional<NodeStatus>> listMembers() {
+        return faults.listMembers();
+    }
+
+    @Override
     public void onMemberEvent(Consumer<LongFunction<NemesisEvent>> listener) {
         faults.onMemberEvent(listener);
     }

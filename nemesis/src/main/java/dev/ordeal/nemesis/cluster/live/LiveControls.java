@@ -47,7 +47,9 @@ record LiveControls(TestedSystem system, NodeHost host) {
                     Optional.of(
                             "only a simulated network can make single messages late, so use network:slow, or --cluster virtual");
             case REPEAT ->
-                    lacking(RepeatedRequests.class, "promise to deduplicate repeated requests")
+                    lacking(
+                                    RepeatedRequests.class,
+                                    "promise to deduplicate requests that are older than a client's latest")
                             .map(why ->
                                     host.messages().isPresent()
                                             ? why

@@ -7,6 +7,7 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.system.NodeStatus;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -19,6 +20,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Turns what an [Administrator] asks and sees into events of the history. It leaves out repetitions.
 final class MemberLog {
+    /// A request that ends without a confirmation after this time may have been given up on its way, and may arrive at any time.
+    private static final long GIVEN_UP_NANOS = 1_000_000_000L;
+
+    /// One request for a role.
+    private record Request(NodeId node, Role role) {}
+
     private final Scheduler time;
 
     /// Gets each event as a function of the history's current time.
@@ -29,6 +36,11 @@ final class MemberLog {
 
     private final Set<NodeId> transferTargets = new HashSet<>();
 
+    /// The requests that have no answer yet, or were given up.
+    private final List<Request> unanswered = new ArrayList<>();
+
+    final UndoneChanges undone;
+
     /// The latest answer, without its times; null before the first.
     private @Nullable MembersSeen latest;
 
@@ -37,17 +49,53 @@ final class MemberLog {
 
     MemberLog(Scheduler time) {
         this.time = time;
+        this.undone = new UndoneChanges(time);
     }
 
-    void noteRequest(NodeId node, Role role) {
+    /// Notes a request that is about to be sent. The result takes its answer: whether the change was made.
+    Consumer<Boolean> noteSent(NodeId node, Role role) {
+        noteRequest(node, role);
+        if (role == Role.LEADER) {
+            return isMade -> {};
+        }
+        Request request = new Request(node, role);
+        long sentNanos = time.nanos();
+        unanswered.add(request);
+        return isMade -> {
+            if (isMade || time.nanos() - sentNanos < GIVEN_UP_NANOS) {
+                unanswered.remove(request);
+            }
+            if (isMade && wanted.getOrDefault(node, Role.VOTER) == role) {
+                undone.noteConfirmed(node, role);
+            }
+        };
+    }
+
+    boolean wantsAll() {
+        return wanted.isEmpty();
+    }
+
+    private void noteRequest(NodeId node, Role role) {
         boolean isNew =
                 switch (role) {
                     case LEADER -> transferTargets.add(node);
                     case VOTER -> wanted.remove(node) != null;
                     case LEARNER, REMOVED -> wanted.put(node, role) != role;
                 };
-        if (isNew) {
-            listener.accept(now -> new MemberRequest(now, node.name(), role).toEvent());
+        boolean isChange = role != Role.LEADER;
+        // The request that repairs a lost change is recorded, so that the system gets no credit for
+        // it.
+        if (isNew || (isChange && undone.isUndone(node))) {
+            if (isChange) {
+                undone.forget(node);
+            }
+            boolean isContested =
+                    isChange
+                            && unanswered.stream()
+                                    .anyMatch(
+                                            other -> other.node.equals(node) && other.role != role);
+            listener.accept(
+                    now -> new MemberRequest(now, node.name(), role, isContested).toEvent());
         }
     }
 
@@ -74,6 +122,7 @@ final class MemberLog {
                                         listNames(leader.learners()),
                                         0))
                         .orElse(new MembersSeen(0, null, 0, List.of(), List.of(), 0));
+        undone.noteList(seen);
         if (!seen.equals(latest)) {
             long ageNanos = time.nanos() - (latest == null ? beganNanos : askedNanos);
             listener.accept(now ->

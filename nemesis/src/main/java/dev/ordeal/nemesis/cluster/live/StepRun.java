@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.cluster.live;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.stream.Collectors.joining;
 
+import dev.ordeal.checker.events.MemberRequest;
 import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.io.SecretSink;
 import dev.ordeal.nemesis.Link;
@@ -41,6 +42,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -56,6 +59,7 @@ final class StepRun {
     /// The parts of the cluster that steps work with.
     ///
     /// @param applyHeld brings all nodes and links into the state that the faults in force require, with [StepRun#held]
+    /// @param watchChange see [Administrator#watchStep]
     record Tools(
             ClusterSpec spec,
             NodeHost host,
@@ -63,7 +67,8 @@ final class StepRun {
             NodeWatch watch,
             NodeLives lives,
             NodeStops stops,
-            Supplier<CompletableFuture<Void>> applyHeld) {}
+            Supplier<CompletableFuture<Void>> applyHeld,
+            BiFunction<NodeId, MemberRequest.Role, Consumer<Boolean>> watchChange) {}
 
     private final FaultDefinition fault;
     private final NodeHost host;
@@ -457,16 +462,26 @@ final class StepRun {
         return new MemberSteps((Membership) tools.spec.system(), host, roles);
     }
 
+    /// Runs the requests that give a node a role, and has the leaders' lists recorded from then on.
+    private CompletableFuture<Void> changeMembers(
+            NodeId node, MemberRequest.Role role, Workers.Task requests) {
+        Consumer<Boolean> onEnd = tools.watchChange.apply(node, role);
+        return workers.await(requests)
+                .whenComplete((done, failure) -> onEnd.accept(failure == null));
+    }
+
     private CompletableFuture<Void> leave(NodeId node, Duration limit) {
         tools.watch.of(node).excuse(Excuse.FAULT_STEPS, fault.name());
-        return workers.await(() -> members().remove(node, limit))
+        return changeMembers(node, MemberRequest.Role.REMOVED, () -> members().remove(node, limit))
                 .thenRun(() -> report.add("removed " + node + " from the members"));
     }
 
     private CompletableFuture<Void> join(NodeId node, Duration limit) {
         List<NodeId> nodes = List.of(node);
         return kill(nodes)
-                .thenCompose(dead -> workers.await(() -> members().announce(node)))
+                .thenCompose(dead ->
+                        changeMembers(
+                                node, MemberRequest.Role.VOTER, () -> members().announce(node)))
                 .thenCompose(announced -> workers.ask(() -> roles.awaitLeader(limit)))
                 .thenApply(NodeStatus::node)
                 .thenCompose(leader -> {
@@ -479,7 +494,9 @@ final class StepRun {
                     }
                     return startAndAwait(nodes, nodes);
                 })
-                .thenCompose(started -> workers.await(() -> members().add(node, limit)))
+                .thenCompose(started ->
+                        changeMembers(
+                                node, MemberRequest.Role.VOTER, () -> members().add(node, limit)))
                 .thenRun(() -> report.add("started " + node + " and added it to the members"));
     }
 
