@@ -30,7 +30,8 @@ final class HandWrittenTriggerTest {
                                 ofRun.rules()
                                         .with(
                                                 new ProbePlan(
-                                                        true, true, true, List.of(), List.of()))));
+                                                        true, true, true, true, List.of(),
+                                                        List.of()))));
         assertThat(PlanJson.read(text).timing()).isNull();
 
         Scenario edited = PlanJson.read(text.replaceFirst("\"strikes\" ?: ?\\[\\s*]", STRIKES));

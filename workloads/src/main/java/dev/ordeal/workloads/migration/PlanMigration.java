@@ -23,7 +23,7 @@ import java.util.List;
 /// | 9 | requested faults |
 /// | 10 | probes |
 /// | 11 | no rules that imitate an earlier runner |
-/// | 12 | optional strikes, and assertions of JVM nodes |
+/// | 12 | optional strikes, and assertions of JVM nodes; the probes of retries and members |
 public final class PlanMigration {
     /// The oldest version that can be converted.
     public static final int MIN_VERSION = 2;

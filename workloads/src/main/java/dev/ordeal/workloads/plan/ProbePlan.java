@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /// @param sendsProbes false for the drawn tries of a search and a swarm
 /// @param probesFreshKeys whether probes may use keys beyond those of the load
 /// @param awaitsFailover false if the user has set the pace, so that no strike may last longer than planned
+/// @param probesPromises whether the run repeats requests, and holds a change of members, if its system makes promises about these
 /// @param heldStrikes the ids of the strikes that are not healed before their probe has finished. If such a strike isolates a node,
 ///     it is aimed at the leader, and lasts until the other nodes serve
 /// @param catchUpStrikes the ids of those held strikes that take a node away, so that it must catch up. The run then makes that node the
@@ -18,12 +19,14 @@ public record ProbePlan(
         boolean sendsProbes,
         boolean probesFreshKeys,
         boolean awaitsFailover,
+        boolean probesPromises,
         List<Integer> heldStrikes,
         List<Integer> catchUpStrikes) {
     /// While a node is away to catch up later, the others get this many writes, so that a system with small settings compacts its log.
     public static final int CATCH_UP_WRITES = 100;
 
-    public static final ProbePlan NONE = new ProbePlan(false, false, false, List.of(), List.of());
+    public static final ProbePlan NONE =
+            new ProbePlan(false, false, false, false, List.of(), List.of());
 
     public ProbePlan {
         heldStrikes = List.copyOf(heldStrikes);
@@ -45,7 +48,8 @@ public record ProbePlan(
                         .distinct()
                         .sorted()
                         .toList();
-        return new ProbePlan(true, probesFreshKeys, awaitsFailover, ids, catchUpStrikes);
+        return new ProbePlan(
+                true, probesFreshKeys, awaitsFailover, probesPromises, ids, catchUpStrikes);
     }
 
     /// Whether a node must catch up after this strike.
@@ -58,6 +62,11 @@ public record ProbePlan(
         List<Integer> ids =
                 Stream.concat(catchUpStrikes.stream(), strikes.stream().map(Strike::id)).toList();
         return new ProbePlan(
-                sendsProbes, probesFreshKeys, awaitsFailover, holding(strikes).heldStrikes, ids);
+                sendsProbes,
+                probesFreshKeys,
+                awaitsFailover,
+                probesPromises,
+                holding(strikes).heldStrikes,
+                ids);
     }
 }

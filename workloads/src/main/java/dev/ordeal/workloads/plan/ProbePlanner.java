@@ -60,6 +60,14 @@ public final class ProbePlanner {
         return mistakes;
     }
 
+    public RetryPlanner planRetries() {
+        return new RetryPlanner(scenario, mistakes);
+    }
+
+    public MemberPlanner planMembers() {
+        return new MemberPlanner(scenario, hasReplicas);
+    }
+
     public Failover failover() {
         return KnownSystems.named(spec.system())
                 .map(TestedSystem::failover)
@@ -222,8 +230,15 @@ public final class ProbePlanner {
                 Premise.MAY_PROLONG_STRIKES,
                 premises);
         premises.addAll(new HardestCasePlan(scenario, this).listPremises());
+        RetryPlanner retries = planRetries();
+        MemberPlanner members = planMembers();
+        premises.addAll(retries.listPremises());
+        premises.addAll(members.listPremises());
+        addIf(probes.probesPromises(), Premise.PROBES_PROMISES, premises);
         return new Probing(
-                mistakes,
+                Stream.of(mistakes, retries.listMistakes(), members.listMistakes())
+                        .flatMap(List::stream)
+                        .toList(),
                 premises,
                 services.nodes().stream().map(NodeId::name).toList(),
                 failover() == Failover.AUTOMATIC,
@@ -269,6 +284,11 @@ public final class ProbePlanner {
                 probesStrikes() && pace.chosen() == null
                         ? selectCatchUpStrike(strikes, held, pace).stream().toList()
                         : List.of();
+        if (probesStrikes() && pace.chosen() == null) {
+            planMembers()
+                    .selectMissingFault(strikes)
+                    .ifPresent(fault -> strikes.add(drawLastStrike(fault, strikes, pace)));
+        }
         strikes.sort(Comparator.comparingLong(Strike::atNanos));
         boolean isBuiltIn = Mistakes.isBuiltIn(spec.workload());
         if (!isBuiltIn && held.isEmpty() && catchUps.isEmpty()) {
@@ -277,7 +297,8 @@ public final class ProbePlanner {
         // A key beyond those of the load is not one that the user's own operations would have.
         boolean usesFreshKeys = isBuiltIn && !hasFixedKeys;
         ProbePlan probes =
-                new ProbePlan(true, usesFreshKeys, pace.chosen() == null, List.of(), List.of());
+                new ProbePlan(
+                        true, usesFreshKeys, pace.chosen() == null, true, List.of(), List.of());
         return scenario.with(scenario.plan().withStrikes(strikes))
                 .withRules(scenario.rules().with(probes.holding(held).catchingUpAfter(catchUps)));
     }

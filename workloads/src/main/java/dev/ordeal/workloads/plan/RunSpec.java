@@ -9,7 +9,9 @@ import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.data.Durability;
 import dev.ordeal.checker.data.HeldLocks;
 import dev.ordeal.checker.data.StaleReadsCheck;
+import dev.ordeal.checker.nodes.MemberChanges;
 import dev.ordeal.checker.nodes.RemovedNodes;
+import dev.ordeal.checker.nodes.RepeatedAnswers;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
@@ -24,7 +26,6 @@ import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.nemesis.system.OwnLoad;
-import dev.ordeal.nemesis.system.RepeatedRequests;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
@@ -219,8 +220,8 @@ public record RunSpec(
                     .sorted()
                     .forEach(checks::add);
         }
-        if (known instanceof RepeatedRequests && workload().longestText() > 0) {
-            checks.add("repeated answers");
+        if (RetryPlanner.isPromisedFor(this)) {
+            checks.add(RepeatedAnswers.NAME);
         }
         // Only chores change the revision without a value that clients can see.
         if (needs(Control.CHORE)
@@ -230,8 +231,11 @@ public record RunSpec(
                 && Explorable.of(known).hasRisingRevisions()) {
             checks.add("rising revisions");
         }
-        if (known instanceof Membership) {
+        if (known instanceof Membership members) {
             checks.add(RemovedNodes.NAME);
+            if (!members.changesMembersByItself() && !known.claims().mayLoseCommits()) {
+                checks.add(MemberChanges.NAME);
+            }
         }
         checks.add(cluster() == ClusterKind.SIM ? "invariants" : "nodes");
         if (versionComparison().isPresent()) {

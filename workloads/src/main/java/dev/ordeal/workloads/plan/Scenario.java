@@ -5,6 +5,7 @@ import dev.ordeal.applicationchecks.serial.SerialCheck;
 import dev.ordeal.applicationchecks.serial.VersionCheck;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.data.Durability;
+import dev.ordeal.checker.nodes.MemberChanges;
 import dev.ordeal.checker.nodes.RemovedNodes;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.Link;
@@ -12,6 +13,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.nemesis.fault.Strike;
@@ -153,7 +155,8 @@ public record Scenario(
         if (check.equals(SerialCheck.NAME) && spec.finalChecks().serial() != null) {
             return hasSerialEpisodes();
         }
-        if (check.equals(RemovedNodes.NAME) && !takesVotes()) {
+        if ((check.equals(RemovedNodes.NAME) || check.equals(MemberChanges.NAME))
+                && !takesVotes()) {
             return false;
         }
         return !hasSerialEpisodes() || roleOf(check) == CheckRole.NODES;
@@ -162,7 +165,8 @@ public record Scenario(
     /// Whether a fault of the run, or one that may be added to it, removes or demotes a member.
     private boolean takesVotes() {
         return Stream.concat(spec.faults().stream(), strikes().stream().map(Strike::fault))
-                .anyMatch(Membership::takesVotes);
+                .anyMatch(fault ->
+                        Membership.takesVotes(fault) || fault.needs().contains(Control.MEMBERSHIP));
     }
 
     /// The check that compares its episodes with each other; empty unless they are those of the serial check.

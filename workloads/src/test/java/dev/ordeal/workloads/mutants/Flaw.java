@@ -4,8 +4,8 @@ import dev.ordeal.checker.reach.Mistake;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What is wrong with a [MutantStore]: a mistake that is [written by hand][Mutant], a [generated one][Shortcut], or a [Hang].
-public sealed interface Flaw permits Mutant, Shortcut, Hang {
+/// What is wrong with a [MutantStore]: a mistake that is [written by hand][Mutant], a [generated one][Shortcut], an [Amnesia], or a [Hang].
+public sealed interface Flaw permits Mutant, Shortcut, Amnesia, Hang {
     /// The listed mistake that the store makes; null if it makes one that no verdict claims to have tested.
     @Nullable Mistake mistake();
 
@@ -19,6 +19,9 @@ public sealed interface Flaw permits Mutant, Shortcut, Hang {
     String name();
 
     static Flaw named(String name) {
+        if (name.startsWith(Amnesia.PREFIX)) {
+            return Amnesia.named(name);
+        }
         if (name.startsWith(Hang.PREFIX)) {
             return Hang.named(name);
         }

@@ -70,6 +70,9 @@ record MutantRun(Flaw mutant, String workload, String faults, Setting setting, l
     }
 
     Scenario plan() {
+        if (mutant instanceof Amnesia) {
+            return plan(PromisingStore.NAME);
+        }
         return plan(
                 setting == Setting.UNKNOWN_LEADER ? "mutant-store" : "mutant-store-with-leader");
     }

@@ -148,7 +148,9 @@ public class MutantStore implements SimulatedSystem, TestedSystem {
 
         @Override
         public SimulatedClient client(long process) {
-            return this;
+            return variant.flaw() instanceof Amnesia
+                    ? new PromisingStore.NumberingClient(process)
+                    : this;
         }
 
         @Override

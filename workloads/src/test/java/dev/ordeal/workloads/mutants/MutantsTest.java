@@ -42,7 +42,8 @@ final class MutantsTest {
             new Shortcut(Mistake.DEPOSED_READ, Shortcut.Request.READ, Shortcut.Delay.NONE, 0);
 
     private static Stream<Flaw> listFlaws() {
-        return Stream.concat(Stream.of(Mutant.values()), Shortcut.all().stream());
+        return Stream.of(List.of(Mutant.values()), Shortcut.all(), Amnesia.all())
+                .flatMap(List::stream);
     }
 
     static List<String> workloads() {

@@ -4,9 +4,12 @@ import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
+import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.simulated.Host;
 import dev.ordeal.nemesis.simulated.SimulatedNode;
+import dev.ordeal.nemesis.system.Membership.Change;
 import dev.ordeal.nemesis.system.NodeStatus;
+import dev.ordeal.workloads.mutants.PromisingStore.Numbered;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,8 +37,18 @@ final class RaftNode implements SimulatedNode {
 
     /// @param operation null for the first entry of a leader
     /// @param result what the client gets in place of the outcome; null: the outcome
+    /// @param id the number of the operation; null if it has none
+    /// @param change null unless it changes the members, in place of an operation
     private record Entry(
-            long term, @Nullable Operation operation, long nanos, @Nullable Completion result) {}
+            long term,
+            @Nullable Operation operation,
+            long nanos,
+            @Nullable Completion result,
+            @Nullable OperationId id,
+            @Nullable Change change) {}
+
+    /// Asks a follower to begin an election at once.
+    private record TimeoutNow() {}
 
     private record Vote(long term, @Nullable NodeId candidate) {}
 
@@ -51,7 +64,9 @@ final class RaftNode implements SimulatedNode {
             long afterTerm,
             List<Entry> entries,
             int commit,
-            @Nullable StoreData snapshot) {}
+            @Nullable Snapshot snapshot) {}
+
+    private record Snapshot(StoreData data, SessionTable sessions) {}
 
     /// @param index how much of the log matches, or from where the leader should try again
     private record Reply(long term, boolean isYes, int index) {}
@@ -68,6 +83,13 @@ final class RaftNode implements SimulatedNode {
 
     private final Journal journal;
     private final StoreData data;
+    private final Amnesia amnesia;
+    private final SessionTable sessions;
+    private final MemberList members;
+
+    /// The length of the log that the node found when it started.
+    private final int replayed;
+
     private final RandomGenerator random;
     private final List<Entry> log = new ArrayList<>();
     private final Map<Integer, Waiting> waiting = new HashMap<>();
@@ -103,9 +125,14 @@ final class RaftNode implements SimulatedNode {
                         ? generated
                         : null;
         this.data = new StoreData(mutant);
+        this.amnesia = variant.flaw() instanceof Amnesia forgetful ? forgetful : Amnesia.NONE;
+        this.sessions = new SessionTable(amnesia);
+        this.members = new MemberList(host, amnesia);
         this.random = host.random();
         this.journal = new Journal(host.disk(), records);
         journal.records().forEach(this::replay);
+        replayed = log.size();
+        members.noteRestarted();
         heardNanos = now();
         resetTimer();
     }
@@ -117,7 +144,14 @@ final class RaftNode implements SimulatedNode {
     private void replay(Object record) {
         if (record instanceof Stored(int after, List<Entry> entries)) {
             log.subList(after, log.size()).clear();
-            log.addAll(entries);
+            // The entries up to the commit are the same as before, or a snapshot stands for them.
+            members.truncate(Math.max(after, commit));
+            for (Entry entry : entries) {
+                if (entry.change != null && log.size() >= commit) {
+                    members.add(log.size(), entry.change);
+                }
+                log.add(entry);
+            }
         } else {
             vote = (Vote) record;
         }
@@ -175,7 +209,11 @@ final class RaftNode implements SimulatedNode {
             host.peers().forEach(this::replicate);
             return;
         }
-        if (!mayLead) {
+        campaign();
+    }
+
+    private void campaign() {
+        if (!mayLead || !members.listVoters().contains(host.id())) {
             resetTimer();
             return;
         }
@@ -213,7 +251,8 @@ final class RaftNode implements SimulatedNode {
             host.peers().forEach(peer -> next.put(peer.node(), log.size()));
             dueNanos = now() + HEARTBEAT_NANOS;
             logTimeOffset = (log.isEmpty() ? 0 : log.getLast().nanos) - now();
-            propose(new Entry(vote.term, null, now() + logTimeOffset, null));
+            propose(new Entry(vote.term, null, now() + logTimeOffset, null, null, null));
+            sessions.noteElected();
         }
     }
 
@@ -227,7 +266,8 @@ final class RaftNode implements SimulatedNode {
         int after = next.getOrDefault(peer.node(), 0);
         List<Entry> entries = List.copyOf(log.subList(after, log.size()));
         next.put(peer.node(), log.size());
-        StoreData snapshot = commit - after > KEPT_ENTRIES ? data.copy() : null;
+        Snapshot snapshot =
+                commit - after > KEPT_ENTRIES ? new Snapshot(data.copy(), sessions.copy()) : null;
         send(
                 peer,
                 new Append(vote.term, after, termAt(after), entries, commit, snapshot),
@@ -254,19 +294,35 @@ final class RaftNode implements SimulatedNode {
     private void applyUpTo(int length) {
         while (commit < length) {
             Entry entry = log.get(commit++);
-            Completion outcome =
-                    entry.operation == null
-                            ? Completion.done()
-                            : data.apply(entry.operation, entry.nanos);
+            Optional<Completion> outcome = apply(entry);
             Waiting client = waiting.remove(commit);
-            if (client != null && client.entry.equals(entry)) {
-                client.client.accept(entry.result == null ? outcome : entry.result);
+            if (client != null && client.entry.equals(entry) && outcome.isPresent()) {
+                client.client.accept(entry.result == null ? outcome.get() : entry.result);
             }
         }
     }
 
+    /// Applies the entry before `commit`, and returns the answer; empty if its client gets none.
+    private Optional<Completion> apply(Entry entry) {
+        Operation operation = entry.operation;
+        if (operation == null) {
+            return Optional.of(Completion.done());
+        }
+        return entry.id == null
+                ? Optional.of(data.apply(operation, entry.nanos))
+                : sessions.applyOnce(
+                        operation,
+                        entry.id,
+                        commit <= replayed,
+                        () -> data.apply(operation, entry.nanos));
+    }
+
     @Override
     public void receive(NodeId from, Object message, Consumer<Object> onReply) {
+        if (message instanceof TimeoutNow) {
+            campaign();
+            return;
+        }
         Reply reply =
                 message instanceof Append append
                         ? append(from, append)
@@ -315,17 +371,21 @@ final class RaftNode implements SimulatedNode {
         return new Reply(vote.term, true, end);
     }
 
-    private void install(StoreData snapshot, int length) {
+    private void install(Snapshot snapshot, int length) {
+        members.noteSnapshot(commit, length);
+        sessions.install(snapshot.sessions);
         commit = length;
         if (mutant != Mutant.CATCH_UP_SKIPS_ENTRIES) {
-            data.install(snapshot);
+            data.install(snapshot.data);
             host.log("installed a snapshot");
         }
     }
 
     @Override
     public void request(Object request, Consumer<Object> client) {
-        Operation operation = (Operation) request;
+        Operation operation =
+                request instanceof Numbered numbered ? numbered.operation() : (Operation) request;
+        OperationId id = request instanceof Numbered numbered ? numbered.id() : null;
         if (answersAlone(operation)) {
             client.accept(data.apply(operation, now()));
         } else if (shortcut != null && takesShortcut(shortcut, operation)) {
@@ -335,17 +395,19 @@ final class RaftNode implements SimulatedNode {
                 client.accept(new Completion.Failed("no quorum"));
             }
         } else if (leads()) {
-            lead(operation, client);
+            lead(operation, id, client);
         } else if (leader == null || variant.followersRefuse()) {
             client.accept(new Completion.Failed("not the leader"));
         } else {
             boolean losesCondition =
                     mutant == Mutant.FORWARDED_CAS_LOSES_CONDITION
                             && operation.f().equals(Operation.CAS);
-            Operation forwarded =
+            boolean losesNumber = amnesia.has(Amnesia.Loss.FORWARDS_WITHOUT_NUMBER, operation.f());
+            Object kept = losesNumber ? operation : request;
+            Object forwarded =
                     losesCondition
                             ? Operation.write(operation.requiredKey(), operation.replacement())
-                            : operation;
+                            : kept;
             host.peers().stream()
                     .filter(peer -> peer.node().equals(leader))
                     .forEach(peer -> peer.call(forwarded, variant.timeoutNanos(), client));
@@ -372,7 +434,13 @@ final class RaftNode implements SimulatedNode {
         };
     }
 
-    private void lead(Operation operation, Consumer<Object> client) {
+    private void lead(Operation operation, @Nullable OperationId id, Consumer<Object> client) {
+        Optional<Completion> known =
+                id == null ? Optional.empty() : sessions.findOnArrival(operation, id);
+        if (known.isPresent()) {
+            client.accept(known.get());
+            return;
+        }
         boolean readsEarly =
                 mutant == Mutant.TRANSACTION_READS_ON_ARRIVAL
                         && !operation.reads()
@@ -382,7 +450,9 @@ final class RaftNode implements SimulatedNode {
                         vote.term,
                         operation,
                         now() + logTimeOffset,
-                        readsEarly ? data.copy().apply(operation, now()) : null);
+                        readsEarly ? data.copy().apply(operation, now()) : null,
+                        id,
+                        null);
         propose(entry);
         waiting.put(log.size(), new Waiting(entry, client));
         heardNanos = now();
@@ -440,7 +510,7 @@ final class RaftNode implements SimulatedNode {
         CompletableFuture<Object> answer = new CompletableFuture<>();
         var _ = answer.thenAccept(client);
         if (leads() && (delayNanos > 0 || taken.request().changes())) {
-            lead(operation, answer::complete);
+            lead(operation, null, answer::complete);
         }
         long term = vote.term;
         long heardBefore = heardNanos;
@@ -453,6 +523,27 @@ final class RaftNode implements SimulatedNode {
                         answer.complete(outcome);
                     }
                 });
+    }
+
+    @Override
+    public void administer(Change change, Consumer<Boolean> onAnswer) {
+        boolean isChanging =
+                log.subList(commit, log.size()).stream().anyMatch(entry -> entry.change != null);
+        if (!leads()
+                || isChanging
+                || (change instanceof Change.Remove
+                        && 2 * (members.listVoters().size() - 1) <= host.peers().size() + 1)) {
+            onAnswer.accept(false);
+        } else if (change instanceof Change.Transfer(NodeId target)) {
+            host.peers().stream()
+                    .filter(peer -> peer.node().equals(target))
+                    .forEach(peer -> peer.send(new TimeoutNow()));
+            onAnswer.accept(true);
+        } else {
+            Entry entry = new Entry(vote.term, null, now() + logTimeOffset, null, null, change);
+            propose(entry);
+            waiting.put(log.size(), new Waiting(entry, done -> onAnswer.accept(true)));
+        }
     }
 
     @Override
@@ -498,7 +589,7 @@ final class RaftNode implements SimulatedNode {
                 commit,
                 log.size(),
                 "",
-                new TreeSet<>(),
+                members.listVoters(),
                 new TreeSet<>(),
                 false);
     }

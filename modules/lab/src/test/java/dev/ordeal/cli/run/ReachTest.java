@@ -42,7 +42,8 @@ final class ReachTest {
     @Test
     void aCheckThatComparedNothingIsNotListedAsHolding() {
         List<String> lines =
-                ordeal("run register --cluster sim --load plain --nodes 3 --time 2s --seed 1");
+                ordeal(
+                        "run register --cluster sim --load plain --fixed-keys --nodes 3 --time 2s --seed 1");
 
         assertThat(lines)
                 .anyMatch(line -> line.matches(".*not exercised +repeated answers.*0 repetitions"));

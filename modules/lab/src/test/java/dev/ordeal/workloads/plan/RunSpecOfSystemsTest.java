@@ -67,7 +67,12 @@ final class RunSpecOfSystemsTest {
     @Test
     void systemWithoutNodeStreamsHasNoChecksOfThem() {
         assertThat(of(new Register(), "etcd", ClusterKind.PROCESS).checks())
-                .containsExactly("linearizable register", "progress", "removed nodes", "nodes");
+                .containsExactly(
+                        "linearizable register",
+                        "progress",
+                        "removed nodes",
+                        "member changes",
+                        "nodes");
         assertThat(of(new Register(), RunSpec.DEFAULT_SYSTEM, ClusterKind.PROCESS).checks())
                 .contains("commit", "election");
     }

@@ -204,6 +204,11 @@ public final class ClientPool implements AutoCloseable {
                 .min(Comparator.comparing(slot -> !slot.isOpen()));
     }
 
+    /// Creates a client outside the pool, which the caller closes. It has one process number, so its first failure is its end.
+    ClientSlot addClient(NodeId node) {
+        return new ClientSlot(slots.getLast().takeProcess(), 0, node, cluster::connect);
+    }
+
     boolean isOfProbes(ClientSlot slot) {
         return firstOfProbes > 0 && Math.floorMod(slot.process(), slots.size()) >= firstOfProbes;
     }

@@ -18,14 +18,19 @@ public final class ClientSlot implements AutoCloseable {
     private final BiFunction<NodeId, Long, Connection> connect;
     private NodeId node;
     private long process;
+
+    /// The highest process number that it has used or given away.
+    private long lastProcess;
+
     private @Nullable Connection connection;
     private boolean busy;
     private boolean paused;
 
     /// @param connect opens a connection to a node for a process
-    ClientSlot(int slot, int clients, NodeId node, BiFunction<NodeId, Long, Connection> connect) {
+    ClientSlot(long slot, int clients, NodeId node, BiFunction<NodeId, Long, Connection> connect) {
         this.home = node;
         this.process = slot;
+        this.lastProcess = slot;
         this.clients = clients;
         this.node = node;
         this.connect = connect;
@@ -43,10 +48,16 @@ public final class ClientSlot implements AutoCloseable {
     /// Call it between operations. A process of the history never changes its node.
     public void moveTo(NodeId other) {
         if (connection != null) {
-            process += clients;
+            process = takeProcess();
             close();
         }
         node = other;
+    }
+
+    /// Returns a process number that no client has had or will get.
+    long takeProcess() {
+        lastProcess += clients;
+        return lastProcess;
     }
 
     public long process() {
@@ -102,7 +113,7 @@ public final class ClientSlot implements AutoCloseable {
     void end(Completion completion) {
         busy = false;
         if (!Retries.isCertain(completion)) {
-            process += clients;
+            process = takeProcess();
             close();
         }
     }

@@ -341,7 +341,7 @@ public final class Clients implements AutoCloseable {
     private void send(Call call, Connection connection, Duration extra) {
         // In real time, an answer may wait for the scheduler's thread. The history gets the time at
         // which it came.
-        boolean notesTime = spec.cluster().isRealTime() && call.retries.isEmpty();
+        boolean notesTime = spec.cluster().isRealTime() && !retries.mayRepeat(call);
         Consumer<Completion> onAnswer =
                 answer -> {
                     long answeredNanos = notesTime ? scheduler.nanos() : Recorder.NOW;
@@ -363,6 +363,15 @@ public final class Clients implements AutoCloseable {
                     timeout,
                     answer -> onAnswer.accept(values.removeFrom(call.operation, answer)));
         }
+    }
+
+    Optional<Call> findOpenCall(ClientSlot slot) {
+        return Optional.ofNullable(open.get(slot));
+    }
+
+    /// Returns an operation as it is sent.
+    Operation pad(Operation operation) {
+        return padding == null ? operation : padding.addTo(operation);
     }
 
     private Duration timeout(Operation operation) {

@@ -7,12 +7,17 @@ import dev.ordeal.checker.nodes.RepeatedAnswers;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Connection;
+import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.cluster.Breach;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.workloads.run.recording.Recorder;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +31,9 @@ public final class Retries {
     private long compared;
     private boolean closed;
 
+    /// For each client whose open call is accompanied by a copy, the answer to that copy; empty if it was not sent.
+    private final Map<ClientSlot, CompletableFuture<Optional<Completion>>> copies = new HashMap<>();
+
     Retries(Cluster cluster, Recorder recorder, Duration timeout) {
         this.cluster = cluster;
         this.recorder = recorder;
@@ -35,6 +43,18 @@ public final class Retries {
     /// @param first the answer to the first attempt; nothing is sent after a failure, because the change must then never happen
     /// @param onOutcome called once, with the first certain answer or else with `first`
     void repeatAfter(Completion first, Clients.Call call, Consumer<Completion> onOutcome) {
+        CompletableFuture<Optional<Completion>> copy = copies.remove(call.slot());
+        if (copy != null && !(first instanceof Completion.Ok)) {
+            // The system may have turned this one down because it was working on the copy.
+            Completion unknown =
+                    new Completion.Unknown("sent twice at once, and neither succeeded");
+            var _ =
+                    copy.thenAccept(answer ->
+                            onOutcome.accept(
+                                    answer.filter(Completion.Ok.class::isInstance)
+                                            .orElse(unknown)));
+            return;
+        }
         boolean isRepeated = call.id().isPresent() && !call.retries().isEmpty();
         if (first instanceof Completion.Failed || !isRepeated) {
             onOutcome.accept(first);
@@ -43,6 +63,44 @@ public final class Retries {
         Change change = new Change(first, call, onOutcome);
         change.attempted(first);
         change.next(0);
+    }
+
+    void expectCopyOfNextCall(ClientSlot slot, CompletableFuture<Optional<Completion>> answer) {
+        copies.put(slot, answer);
+    }
+
+    /// Whether the outcome of a call may come from a repetition, and so later than its own answer.
+    boolean mayRepeat(Clients.Call call) {
+        return !call.retries().isEmpty() || copies.containsKey(call.slot());
+    }
+
+    /// Sends a change of a process again to a node, on a connection of its own. Returns false if the system would not recognize it.
+    ///
+    /// @param onAnswer called on the scheduler's thread
+    boolean sendCopy(
+            Operation change,
+            OperationId id,
+            long process,
+            NodeId node,
+            Consumer<Completion> onAnswer) {
+        Connection connection = cluster.connect(node, process);
+        Consumer<Completion> closeAndAnswer =
+                answer -> {
+                    connection.close();
+                    onAnswer.accept(answer);
+                };
+        Consumer<Completion> later =
+                answer -> cluster.scheduler().after(0, () -> closeAndAnswer.accept(answer));
+        boolean isSent = connection.repeat(change, id, timeout, later);
+        if (!isSent) {
+            connection.close();
+        }
+        return isSent;
+    }
+
+    /// Counts a repetition whose answer or effect was compared with that of the first request.
+    public void noteCompared() {
+        compared++;
     }
 
     /// Call it before the end of the history.
@@ -91,19 +149,14 @@ public final class Retries {
             List<NodeId> nodes = cluster.clientNodes();
             int place = nodes.indexOf(call.slot().node()) + call.retries().get(attempt).nodesOn();
             NodeId other = nodes.get(place % nodes.size());
-            Connection connection = cluster.connect(other, call.process());
             Consumer<Completion> onAnswer =
                     completion -> {
-                        connection.close();
                         answered(other, completion);
                         next(attempt + 1);
                     };
-            Consumer<Completion> later =
-                    answer -> cluster.scheduler().after(0, () -> onAnswer.accept(answer));
-            if (connection.repeat(call.operation(), id, timeout, later)) {
+            if (sendCopy(call.operation(), id, call.process(), other, onAnswer)) {
                 sent++;
             } else {
-                connection.close();
                 end();
             }
         }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /// The operations of a [CatchUpProbe]. Each change goes to a key of its own, which is then left alone until it is read, so that any
 /// entry that the node skips shows. A run without fresh keys sends the writes that fill the log to one spare key.
@@ -50,14 +51,20 @@ final class CatchUpChanges {
 
     /// Makes each kind of change at these nodes, and then so many more that they may compact their logs. Completes with whether they
     /// served.
-    CompletableFuture<Boolean> changeAt(List<NodeId> nodes) {
+    CompletableFuture<Boolean> changeAt(
+            List<NodeId> nodes, Supplier<CompletableFuture<Void>> beforeFill) {
         List<StaleCase> cases = new ArrayList<>(round.staleCases());
         round.changeCases()
                 .forEach(each ->
                         cases.add(new StaleCase(List.of(), each.change(), change -> List.of())));
         return send(nodes, cases, changes)
                 .thenCompose(isServed ->
-                        isServed ? fillLog().thenApply(filled -> true) : completedFuture(false));
+                        isServed
+                                ? beforeFill
+                                        .get()
+                                        .thenCompose(done -> fillLog())
+                                        .thenApply(filled -> true)
+                                : completedFuture(false));
     }
 
     /// Changes the spare key at one of these nodes, and completes with whether one answered.

@@ -5,12 +5,9 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.ordeal.checker.reach.CatchUpResult;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
-import dev.ordeal.nemesis.fault.Chore;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
-import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
-import dev.ordeal.nemesis.system.Compaction;
 import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.workloads.plan.Absences;
@@ -69,6 +66,7 @@ final class CatchUpProbe {
     private final Isolations isolations;
     private final Absences absences;
     private final ProbeStrikes strikes;
+    private final RetryProbe retries;
     private final Optional<Fault> restart;
     private boolean hasResult;
 
@@ -81,7 +79,8 @@ final class CatchUpProbe {
             RecoveryWait recovery,
             LoadTime load,
             Isolations isolations,
-            ProbeStrikes strikes) {
+            ProbeStrikes strikes,
+            RetryProbe retries) {
         this.spec = scenario.spec();
         this.planner = planner;
         this.cluster = cluster;
@@ -92,6 +91,7 @@ final class CatchUpProbe {
         this.isolations = isolations;
         this.absences = new Absences(spec.services().nodes(), spec.faults());
         this.strikes = strikes;
+        this.retries = retries;
         this.restart = new HardestCasePlan(scenario, planner).selectRestart();
     }
 
@@ -135,20 +135,6 @@ final class CatchUpProbe {
             return 0;
         }
         return spec.cluster().isRealTime() ? TAKEOVERS_IN_REAL_TIME : TAKEOVERS_IN_SIMULATION;
-    }
-
-    /// Runs the requested chores that may compact a log, at one node after the other.
-    private CompletableFuture<Void> runChores(List<NodeId> nodes) {
-        CompletableFuture<Void> done = completedFuture(null);
-        for (var fault : spec.faults()) {
-            if (fault instanceof Chore(String name) && Compaction.NAMES.matcher(name).find()) {
-                for (NodeId node : nodes) {
-                    Course course = Course.of(new Injection.Maintained(name, node));
-                    done = done.thenCompose(earlier -> strikes.begin(fault, course).lift());
-                }
-            }
-        }
-        return done;
     }
 
     /// The probe at one strike.
@@ -265,9 +251,9 @@ final class CatchUpProbe {
             List<NodeId> others = new ArrayList<>(calls.nodes());
             others.removeAll(absence.away());
             changed =
-                    changes.changeAt(others)
+                    changes.changeAt(others, () -> retries.sendDuringAbsence(others))
                             .thenCompose(isServed ->
-                                    runChores(isServed ? others : List.of())
+                                    strikes.runCompactions(isServed ? others : List.of())
                                             .thenApply(done -> isServed));
         }
 
@@ -326,8 +312,17 @@ final class CatchUpProbe {
             Promotion promotion =
                     new Promotion(cluster, calls, strikes, load, means, changes::changeSpareKeyAt);
             return promotion
-                    .runAsLeader(laggard, () -> readAsLeader(promotion))
-                    .thenCompose(hasRun -> hasRun ? completedFuture(null) : readAsFollower());
+                    .runAsLeader(
+                            laggard,
+                            () -> readAsLeader(promotion).thenCompose(read -> repeatRequests()))
+                    .thenCompose(hasRun ->
+                            hasRun
+                                    ? completedFuture(null)
+                                    : readAsFollower().thenCompose(read -> repeatRequests()));
+        }
+
+        private CompletableFuture<Void> repeatRequests() {
+            return retries.repeatAfterCatchUp(laggard, hasSeenSnapshot);
         }
 
         private KeyReads newReads() {

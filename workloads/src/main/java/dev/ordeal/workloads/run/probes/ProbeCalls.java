@@ -78,6 +78,10 @@ final class ProbeCalls {
         return clients.listChangedKeys();
     }
 
+    void noteComparedRepetition() {
+        clients.retries.noteCompared();
+    }
+
     /// Whether a node has decided on an operation, even if its condition did not hold.
     static boolean isServed(Completion completion) {
         return completion instanceof Completion.Ok || completion instanceof Completion.Refused;

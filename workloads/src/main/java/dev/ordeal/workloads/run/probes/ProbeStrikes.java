@@ -1,12 +1,16 @@
 package dev.ordeal.workloads.run.probes;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.fault.Chore;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Power;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.system.Compaction;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.control.LoadTime;
@@ -30,6 +34,7 @@ final class ProbeStrikes {
     private final Recorder recorder;
     private final ClusterKind kind;
     private final LoadTime load;
+    private final List<Fault> faults;
     private int lastId;
 
     ProbeStrikes(Scenario scenario, Cluster cluster, Recorder recorder, LoadTime load) {
@@ -37,6 +42,7 @@ final class ProbeStrikes {
         this.recorder = recorder;
         this.kind = scenario.spec().cluster();
         this.load = load;
+        this.faults = scenario.spec().faults();
         this.lastId = scenario.strikes().stream().mapToInt(Strike::id).max().orElse(0) + ID_GAP;
     }
 
@@ -74,5 +80,19 @@ final class ProbeStrikes {
                 new Strikes(cluster, recorder, List.of(strike), kind, over, StrikeProber.NONE);
         CompletableFuture<Void> lifted = strikes.runNow(strike);
         return new Running(strikes.firstInForce.runAfterEither(lifted, () -> {}), over, lifted);
+    }
+
+    /// Runs the requested chores that may compact a log, at one node after the other.
+    CompletableFuture<Void> runCompactions(List<NodeId> nodes) {
+        CompletableFuture<Void> done = completedFuture(null);
+        for (var fault : faults) {
+            if (fault instanceof Chore(String name) && Compaction.NAMES.matcher(name).find()) {
+                for (NodeId node : nodes) {
+                    Course course = Course.of(new Injection.Maintained(name, node));
+                    done = done.thenCompose(earlier -> begin(fault, course).lift());
+                }
+            }
+        }
+        return done;
     }
 }

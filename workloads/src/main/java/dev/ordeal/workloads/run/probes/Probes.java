@@ -20,6 +20,8 @@ public final class Probes {
     /// Null if the plan has no probes.
     private @Nullable StartProbe start;
 
+    private @Nullable RetryProbe retries;
+
     /// Null unless its strikes have probes.
     private @Nullable StrikeProbes strikes;
 
@@ -37,9 +39,14 @@ public final class Probes {
         ProbeCalls calls = new ProbeCalls(scenario.spec(), cluster, clients, keys);
         ProbePlanner planner = new ProbePlanner(scenario);
         start = new StartProbe(calls, scenario.spec().lacking());
+        LoadTime load = new LoadTime(cluster.scheduler(), stop.loadOver());
+        retries =
+                new RetryProbe(
+                        planner.planRetries(), cluster, recorder, clients, calls, recovery, load);
         if (planner.probesStrikes() && !scenario.strikes().isEmpty()) {
-            LoadTime load = new LoadTime(cluster.scheduler(), stop.loadOver());
-            strikes = new StrikeProbes(scenario, planner, cluster, recorder, calls, recovery, load);
+            strikes =
+                    new StrikeProbes(
+                            scenario, planner, cluster, recorder, calls, recovery, load, retries);
         }
     }
 
@@ -49,6 +56,8 @@ public final class Probes {
             strikes.keepKeysUnchanged();
         }
         return (start == null ? CompletableFuture.<Void>completedFuture(null) : start.run())
+                .thenCompose(
+                        probed -> retries == null ? completedFuture(null) : retries.runBeforeLoad())
                 .thenCompose(probed -> strikes == null ? completedFuture(null) : strikes.prepare());
     }
 

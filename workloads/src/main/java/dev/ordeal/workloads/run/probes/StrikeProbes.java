@@ -42,6 +42,8 @@ final class StrikeProbes implements StrikeProber {
     private final Isolations isolations;
     private final Crashes crashes;
     private final CatchUpProbe catchUp;
+    private final RetryProbe retries;
+    private final MemberProbe members;
     private final StrikeQueue queue = new StrikeQueue();
     private final Recorder recorder;
     private ProbePlan plan;
@@ -56,7 +58,8 @@ final class StrikeProbes implements StrikeProber {
             Recorder recorder,
             ProbeCalls calls,
             RecoveryWait recovery,
-            LoadTime load) {
+            LoadTime load,
+            RetryProbe retries) {
         this.spec = scenario.spec();
         this.planned = scenario.strikes();
         this.plan = scenario.rules().probes();
@@ -68,6 +71,9 @@ final class StrikeProbes implements StrikeProber {
         this.hasReplicas = planner.hasReplicas();
         this.turns = new ProbeTurns(calls, recorder, recovery, load, spec.cluster().isRealTime());
         ProbeStrikes strikes = new ProbeStrikes(scenario, cluster, recorder, load);
+        this.retries = retries;
+        this.members =
+                new MemberProbe(planner, spec.seed(), cluster, recorder, calls, strikes, load);
         this.isolations =
                 new Isolations(
                         scenario, planner, cluster, recorder, calls, recovery, load, strikes);
@@ -92,7 +98,8 @@ final class StrikeProbes implements StrikeProber {
                         recovery,
                         load,
                         isolations,
-                        strikes);
+                        strikes,
+                        retries);
         planned.stream().filter(this::isHeld).forEach(strike -> pending.add(strike.id()));
     }
 
@@ -140,6 +147,11 @@ final class StrikeProbes implements StrikeProber {
 
     @Override
     public CompletableFuture<Void> awaitTurn(Strike strike) {
+        return recovery.delayStrikesUntil(members.runOnce(), load)
+                .thenCompose(done -> awaitQueue(strike));
+    }
+
+    private CompletableFuture<Void> awaitQueue(Strike strike) {
         // The user's pace and a schedule keep their overlaps.
         boolean takesTurn =
                 plan.awaitsFailover() && strike.course() == null && !strike.fault().isBackground();
@@ -153,6 +165,7 @@ final class StrikeProbes implements StrikeProber {
         boolean needsRoles =
                 hasReplicas && plan.awaitsFailover() && disruptions.canIsolate(held.fault());
         return turns.awaitFree()
+                .thenCompose(free -> retries.awaitIdle())
                 .thenCompose(free ->
                         needsRoles ? isolations.awaitSingleLeader() : completedFuture(null));
     }
@@ -181,7 +194,11 @@ final class StrikeProbes implements StrikeProber {
     public StrikeProbe attachTo(Strike strike, Course course, Optional<NodeId> leader) {
         if (plan.catchesUpAfter(strike)) {
             return catchUp.findAbsence(strike, course, leader)
-                    .map(absence -> catchUp.newProbe(turns.begin(strike, plan), absence))
+                    .map(absence ->
+                            retries.addToAbsence(
+                                    catchUp.newProbe(turns.begin(strike, plan), absence),
+                                    absence.away(),
+                                    leader))
                     .orElse(StrikeProbe.NONE);
         }
         boolean isHeld = isHeld(strike);
@@ -200,9 +217,13 @@ final class StrikeProbes implements StrikeProber {
             recorder.annotate(now -> ProbeEvents.disrupts(now, strike.id(), disruption));
         }
         ProbeTurns.Turn turn = turns.begin(strike, plan);
-        return disruption.kind().isolates()
-                ? isolations.newProbe(turn, disruption, leader)
-                : crashes.newProbe(turn, disruption.kind());
+        if (!disruption.kind().isolates()) {
+            StrikeProbe probe = crashes.newProbe(turn, disruption.kind());
+            return isHeld ? retries.addToCrash(probe) : probe;
+        }
+        StrikeProbe probe = isolations.newProbe(turn, disruption, leader);
+        List<NodeId> victims = disruption.victims().stream().map(NodeId::new).toList();
+        return isHeld ? retries.addToAbsence(probe, victims, leader) : probe;
     }
 
     /// A cut into two equal halves isolates no minority. The half with the leader is probed like one.

@@ -1,0 +1,166 @@
+package dev.ordeal.workloads.mutants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.reach.Mistake;
+import dev.ordeal.checker.reach.Premise;
+import dev.ordeal.checker.reach.TestedMistake;
+import dev.ordeal.workloads.mutants.MutantRun.Setting;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests the probes of retries and members with the [PromisingStore]. [MutantsTest] has one mutant for each of their mistakes.
+final class PromisesTest {
+    private static final List<Setting> SETTINGS =
+            List.of(
+                    Setting.TWO_SECONDS,
+                    Setting.THREE_NODES,
+                    Setting.FOLLOWERS_REFUSE,
+                    Setting.SLOW_ELECTIONS,
+                    Setting.ONE_CLIENT,
+                    Setting.FIXED_KEYS,
+                    Setting.LONG_TIMEOUT);
+
+    private static Judgement probe(Flaw flaw, String workload, String faults) {
+        return new MutantRun(flaw, workload, faults, Setting.TWO_SECONDS, 1).runOnlyProbes();
+    }
+
+    private static List<TestedMistake> listPromises(Judgement judgement) {
+        return judgement.mistakes().stream()
+                .filter(tested ->
+                        Mistake.OF_RETRIES.contains(tested.mistake())
+                                || Mistake.OF_MEMBERS.contains(tested.mistake()))
+                .toList();
+    }
+
+    @Tag("landing")
+    @Test
+    void aCorrectStoreGetsATickForEachPromise() {
+        Judgement judgement = probe(Amnesia.NONE, "register", "partition,kill,membership");
+
+        assertThat(judgement.verdict()).isInstanceOf(Verdict.Valid.class);
+        assertThat(listPromises(judgement))
+                .hasSize(6)
+                .allMatch(tested -> tested.opportunities() > 0);
+    }
+
+    @Tag("landing")
+    @ParameterizedTest
+    @ValueSource(strings = {"FAILS_REPETITIONS", "REFUSES_REPETITIONS", "IGNORES_REPETITIONS"})
+    void aStoreNeedNotAnswerARepetitionWithItsResult(Amnesia.Loss answer) {
+        Judgement judgement = probe(new Amnesia(answer, ""), "kv", "none");
+
+        assertThat(judgement.verdict()).isInstanceOf(Verdict.Valid.class);
+        assertThat(listPromises(judgement).getFirst().opportunities()).isEqualTo(5);
+    }
+
+    @Tag("landing")
+    @Test
+    void aWorkloadThatCannotShowASecondEffectSaysSo() {
+        assertThat(listPromises(probe(Amnesia.NONE, "set", "none")))
+                .extracting(TestedMistake::unmet)
+                .containsExactly(Premise.SHOWS_SECOND_EFFECT);
+    }
+
+    @Tag("nightly")
+    @Test
+    void theProbesAloneFindEachMutantWithEachOfItsWorkloads() {
+        List<MutantRun> runs = new ArrayList<>();
+        for (Amnesia mutant : Amnesia.all()) {
+            for (String workload : mutant.workloads()) {
+                runs.add(
+                        new MutantRun(
+                                mutant,
+                                workload,
+                                mutant.faults(),
+                                Setting.TWO_SECONDS,
+                                runs.size()));
+            }
+        }
+        assertThat(runs).filteredOn(run -> run.runOnlyProbes().violated().isEmpty()).isEmpty();
+    }
+
+    @Tag("nightly")
+    @Test
+    void underOtherSettingsAndFaultsNoMutantIsValidWithATickForItsMistake() {
+        List<String> faults =
+                List.of(
+                        "membership,kill",
+                        "membership:remove-leader,kill:one",
+                        "membership,power,pause",
+                        "membership:several,kill:leader,partition");
+        List<Amnesia> mutants = Amnesia.all();
+        List<MutantRun> runs = new ArrayList<>();
+        for (Amnesia mutant : mutants) {
+            for (int turn = 0; turn < (mutant.operation().isEmpty() ? 8 : 1); turn++) {
+                int seed = runs.size();
+                runs.add(
+                        new MutantRun(
+                                mutant,
+                                mutant.workloads().get(seed % mutant.workloads().size()),
+                                faults.get(seed % faults.size()),
+                                SETTINGS.get(seed % SETTINGS.size()),
+                                seed));
+            }
+        }
+        // Followers that refuse forward nothing.
+        runs.removeIf(run ->
+                run.setting() == Setting.FOLLOWERS_REFUSE
+                        && run.mutant()
+                                .name()
+                                .contains(Amnesia.Loss.FORWARDS_WITHOUT_NUMBER.name()));
+        assertThat(runs).filteredOn(MutantRun::passesWithTick).isEmpty();
+    }
+
+    @Tag("nightly")
+    @Test
+    void correctStoresAreNeverViolatedAndHardlyEverUndecided() {
+        List<String> workloads =
+                List.of(
+                        "register",
+                        "kv",
+                        "counter",
+                        "bank",
+                        "queue",
+                        "append",
+                        "watch",
+                        "list-append",
+                        "lock");
+        List<String> faults =
+                List.of(
+                        "membership,kill",
+                        "partition,kill,pause",
+                        "membership,partition,power",
+                        "membership:several,kill:leader",
+                        "membership,pause,clock");
+        List<Amnesia> stores = Amnesia.listCorrect();
+        List<String> notValid =
+                IntStream.range(0, 100)
+                        .mapToObj(seed ->
+                                new MutantRun(
+                                        stores.get(seed % stores.size()),
+                                        workloads.get(seed % workloads.size()),
+                                        faults.get(seed % faults.size()),
+                                        SETTINGS.get(seed % SETTINGS.size()),
+                                        seed))
+                        .map(run -> {
+                            // Without a load, every key may be one to which nothing can be
+                            // appended.
+                            boolean needsLoad = run.setting() == Setting.FIXED_KEYS;
+                            Verdict verdict =
+                                    (needsLoad ? run.run() : run.runOnlyProbes()).verdict();
+                            return run + " is " + verdict.label() + ": " + verdict.sentence();
+                        })
+                        .filter(line -> !line.contains(" is valid"))
+                        .toList();
+
+        assertThat(notValid).noneMatch(line -> line.contains(" is violated")).hasSizeLessThan(3);
+    }
+}
