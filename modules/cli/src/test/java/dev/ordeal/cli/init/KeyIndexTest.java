@@ -38,6 +38,7 @@ final class KeyIndexTest {
             Map.ofEntries(
                     entry("ssh", "hosts.md#programs"),
                     entry("attach", "attach.md#a-system-that-is-already-running"),
+                    entry("deduplicates", "valid-rules.md#retries"),
                     entry("availability", "valid-rules.md#availability-during-faults"),
                     entry(
                             "checks",
