@@ -287,7 +287,10 @@ public final class ProbePlanner {
         if (probesStrikes() && pace.chosen() == null) {
             planMembers()
                     .selectMissingFault(strikes)
-                    .ifPresent(fault -> strikes.add(drawLastStrike(fault, strikes, pace)));
+                    .ifPresent(fault -> {
+                        strikes.add(drawLastStrike(fault, strikes, pace));
+                        held.add(strikes.getLast());
+                    });
         }
         strikes.sort(Comparator.comparingLong(Strike::atNanos));
         boolean isBuiltIn = Mistakes.isBuiltIn(spec.workload());

@@ -31,6 +31,7 @@ final class PeersIT {
                 start: [python3, -S, peers.py, "{args}", "{address:client}", "{data}"]
                 claims: {register: linearizable}
                 lacks: [cas]
+                deduplicates: false
                 operations:
                   read: {http: "GET /{key}/{client}/{request_number}", result: "%s", absent: ['200 ""'], fail: [503], redirects: 1}
                   write: {http: "POST /{key}/{client}/{request_number}", body: "{value}", fail: [503], redirects: 1}
