@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
 /// @param rows the rows that the sentence quotes, if a check without code has found some
 /// @param rule the name of the broken [Rule]; empty if the check names none for this piece
 /// @param atNanos when an observer saw it, on the clock of the history; null if only its operations and records have times
+/// @param damage the amount of this kind of damage in the whole history; null unless this is its first piece, and it is counted
+/// @param formerKind the kind under which releases up to 0.7.0 reported this piece as the finding's only bug, if it has since got
+///     another kind or place; otherwise empty
 public record Evidence(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String kind,
         String sentence,
@@ -36,7 +39,10 @@ public record Evidence(
                 @Nullable OffendingRows rows,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String rule,
         @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
-                @Nullable Long atNanos) {
+                @Nullable Long atNanos,
+        @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
+                @Nullable Damage damage,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String formerKind) {
     public Evidence {
         sentence = Printable.line(sentence);
         operations = List.copyOf(operations);
@@ -55,7 +61,19 @@ public record Evidence(
             List<String> steps,
             @Nullable FailureSite site,
             @Nullable OffendingRows rows) {
-        this(kind, sentence, operations, nodeFacts, unknownOutcomes, steps, site, rows, "", null);
+        this(
+                kind,
+                sentence,
+                operations,
+                nodeFacts,
+                unknownOutcomes,
+                steps,
+                site,
+                rows,
+                "",
+                null,
+                null,
+                "");
     }
 
     /// Evidence without a site.
@@ -81,7 +99,18 @@ public record Evidence(
 
     Evidence with(List<UnknownOutcome> outcomes) {
         return new Evidence(
-                kind, sentence, operations, nodeFacts, outcomes, steps, site, rows, rule, atNanos);
+                kind,
+                sentence,
+                operations,
+                nodeFacts,
+                outcomes,
+                steps,
+                site,
+                rows,
+                rule,
+                atNanos,
+                damage,
+                formerKind);
     }
 
     public Evidence at(@Nullable FailureSite other) {
@@ -95,7 +124,9 @@ public record Evidence(
                 other,
                 rows,
                 rule,
-                atNanos);
+                atNanos,
+                damage,
+                formerKind);
     }
 
     public Evidence withRows(@Nullable OffendingRows others) {
@@ -109,7 +140,9 @@ public record Evidence(
                 site,
                 others,
                 rule,
-                atNanos);
+                atNanos,
+                damage,
+                formerKind);
     }
 
     public Evidence withNodeFacts(List<NodeFact> facts) {
@@ -123,7 +156,9 @@ public record Evidence(
                 site,
                 rows,
                 rule,
-                atNanos);
+                atNanos,
+                damage,
+                formerKind);
     }
 
     public Evidence breaking(String name) {
@@ -137,7 +172,9 @@ public record Evidence(
                 site,
                 rows,
                 name,
-                atNanos);
+                atNanos,
+                damage,
+                formerKind);
     }
 
     public Evidence seenAt(long nanos) {
@@ -151,7 +188,46 @@ public record Evidence(
                 site,
                 rows,
                 rule,
-                nanos);
+                nanos,
+                damage,
+                formerKind);
+    }
+
+    public Evidence withDamage(Damage amount) {
+        return new Evidence(
+                kind,
+                sentence,
+                operations,
+                nodeFacts,
+                unknownOutcomes,
+                steps,
+                site,
+                rows,
+                rule,
+                atNanos,
+                amount,
+                formerKind);
+    }
+
+    public Evidence formerly(String earlierKind) {
+        return new Evidence(
+                kind,
+                sentence,
+                operations,
+                nodeFacts,
+                unknownOutcomes,
+                steps,
+                site,
+                rows,
+                rule,
+                atNanos,
+                damage,
+                earlierKind);
+    }
+
+    /// Its sentence, with the amount of damage if it has one.
+    public String headline() {
+        return damage == null ? sentence : damage.addTo(sentence);
     }
 
     /// Its kind, or else its rule; empty if it has neither. Pieces with the same symptom are similar.

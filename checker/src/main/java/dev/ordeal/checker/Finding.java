@@ -46,9 +46,10 @@ public record Finding(String check, Verdict verdict, List<Rule> rules, Details d
             Compared compared,
             List<Rule> rules,
             Map<String, Object> figures) {
+        List<Evidence> worstFirst = Severity.sortWorstFirst(check, evidence);
         Verdict verdict =
                 !evidence.isEmpty()
-                        ? new Verdict.Violated(evidence.getFirst().sentence(), evidence)
+                        ? new Verdict.Violated(Damage.formatHeadline(worstFirst), worstFirst)
                         : !open.isEmpty()
                                 ? new Verdict.Undecided(String.join("; ", open))
                                 : new Verdict.Valid(valid);

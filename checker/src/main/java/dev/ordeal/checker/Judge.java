@@ -25,7 +25,6 @@ import dev.ordeal.checker.progress.OperationProgress;
 import dev.ordeal.checker.progress.Progress;
 import dev.ordeal.checker.sufficiency.Assumptions;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -86,7 +85,7 @@ public final class Judge {
         List<Finding> explained =
                 explain ? explainUnknownOutcomes(findings, run, checks.committed(run)) : findings;
         return doubtUnconfirmedViolation(
-                new Judgement(CutOffNodes.named(moveWorstToFront(explained), run)), run.history());
+                new Judgement(CutOffNodes.named(explained, run)).worstFirst(), run.history());
     }
 
     /// A run that ended its load for a violation, which no check confirms, has not tested what the user asked for.
@@ -100,18 +99,6 @@ public final class Judge {
         return judgement.mapAssumptions(finding ->
                 finding.withDoubt(
                         "the load ended early for a violation that the whole record does not confirm: run again without --stop-on-violation"));
-    }
-
-    /// Moves the violation that matters most to clients to the front, where it gives the verdict its sentence. It does so only if an
-    /// internal check is violated, because a mistake inside the nodes violates several checks. Otherwise the checks keep their
-    /// order, on which the ids of their bugs depend.
-    private static List<Finding> moveWorstToFront(List<Finding> findings) {
-        List<Finding> violated = findings.stream().filter(Finding::isViolated).toList();
-        if (violated.stream().map(Finding::check).noneMatch(CheckRole.INTERNAL_CHECKS::contains)) {
-            return findings;
-        }
-        Finding worst = Collections.min(violated, Comparator.comparing(Severity::of));
-        return new Judgement(findings).startingWith(worst.check()).findings();
     }
 
     /// Returns the finding's sort key. Causes come before their effects: a node that ended may have lost data, and a broken rule

@@ -39,6 +39,14 @@ public record Judgement(List<Finding> findings) {
         return new Judgement(reordered);
     }
 
+    /// The same findings, with the worst damage before the other violations, where it gives the verdict its sentence.
+    public Judgement worstFirst() {
+        return violated().stream()
+                .min(Comparator.comparing(Severity::of))
+                .map(worst -> startingWith(worst.check()))
+                .orElse(this);
+    }
+
     private Stream<Finding> ranked() {
         return findings.stream().sorted(Comparator.comparing(Finding::hasOnlyLoggedFailures));
     }

@@ -242,7 +242,7 @@ final class ApplicationChecksTest {
     @ParameterizedTest
     @CsvSource({
         "a b a, 2 acknowledged elements were each delivered at least once",
-        "a a, lost element",
+        "a a, lost 1 of 2 acknowledged elements; lost element",
         "a b c, unexpected element"
     })
     void aQueueMayDeliverAgainButLosesNothing(String delivered, String sentence) {

@@ -34,7 +34,7 @@ class JudgeTest {
         assertThat(judgement.verdict().exitCode()).isEqualTo(1);
         assertThat(judgement.verdict().sentence())
                 .isEqualTo(
-                        "stale read of k1: n2 still answered absent, 1 ms after n1 had written a");
+                        "1 of 1 acknowledged write may be lost; data loss or stale read of k1: n2 still answered absent, 1 ms after n1 had written a; the record cannot tell whether that change survived");
         Finding finding = judgement.findings().get(1);
         assertThat(finding.details().engines()).isEqualTo(Map.of("distinct", 2));
         assertThat(((Verdict.Violated) finding.verdict()).evidence())
@@ -65,10 +65,11 @@ class JudgeTest {
                         Expectations.none());
         Verdict verdict = new Judge().judge(run, Bounds.defaults()).verdict();
 
-        assertThat(verdict.sentence()).startsWith("stale read of b").endsWith("(and 1 more key)");
+        assertThat(verdict.sentence())
+                .startsWith("1 of 3 acknowledged writes may be lost; data loss or stale read of b");
         assertThat(((Verdict.Violated) verdict).evidence())
                 .extracting(Evidence::kind)
-                .containsExactly("stale read", "impossible answer");
+                .containsExactly("data loss or stale read", "impossible answer");
     }
 
     @Test

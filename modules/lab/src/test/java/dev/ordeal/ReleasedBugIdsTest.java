@@ -11,6 +11,7 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.Severity;
 import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.HistoryBuilder;
@@ -172,12 +173,22 @@ final class ReleasedBugIdsTest {
         List<Violation> violations = VIOLATIONS_BY_SOURCE.getOrDefault(pin.source, List.of());
         KnownBugs known = new KnownBugs(List.of(pin.id));
 
-        assertThat(violations.stream().flatMap(found -> known.match(found).stream()))
-                .as("matches of the listed id")
-                .isNotEmpty();
         BugId expects = pin.expects;
+        // A stale read of a write that nobody saw again may be a loss, which its id must not
+        // accept.
+        boolean mayBeLoss =
+                expects != null
+                        && expects.severity() == Severity.STALE_READ
+                        && violations.stream()
+                                .allMatch(found -> found.bug().severity().harmsData());
+        assertThat(violations.stream().filter(found -> known.match(found).isPresent()))
+                .as("the bugs that the listed id accepts")
+                .hasSize(mayBeLoss ? 0 : 1);
         if (expects != null) {
-            assertThat(violations.stream().anyMatch(found -> expects.isIn(found.judgement())))
+            assertThat(
+                            violations.stream()
+                                    .anyMatch(
+                                            found -> expects.findIn(found.judgement()).isPresent()))
                     .as("whether a retest recognizes it")
                     .isTrue();
         }

@@ -37,10 +37,10 @@ public final class CommitRules {
     /// The rule that is broken if a leader counted a node that had not stored an entry. It needs the records of all nodes.
     public static final String STORED = "a majority stores what a leader commits";
 
-    private static final String ONCE = "a command takes effect once";
+    public static final String ONCE = "a command takes effect once";
     private static final String REAL_TIME = "commit order keeps real time";
-    private static final String FAILED = "no failed write is committed";
-    private static final String AS_ASKED = "what is committed is what was asked";
+    public static final String FAILED = "no failed write is committed";
+    public static final String AS_ASKED = "what is committed is what was asked";
 
     /// The rules that compare the log with what clients asked and were told.
     public static final Set<String> ABOUT_CLIENTS =

@@ -40,6 +40,8 @@ public final class Committed {
     /// By command, the records that are not in this log, because an earlier node has another command at their index.
     private final Map<String, List<Applied>> displaced = new HashMap<>();
 
+    private boolean hasDiverged;
+
     /// A command of a client, in its history, in the log or in both.
     static final class Command {
         /// The last operation that requested it; -1 if there is none.
@@ -81,6 +83,8 @@ public final class Committed {
                     continue;
                 }
                 String id = idOfEntry.apply(entry);
+                hasDiverged |=
+                        known.term() != entry.term() || !Objects.equals(id, idOfEntry.apply(known));
                 if (id != null && !id.equals(idOfEntry.apply(known))) {
                     displaced.computeIfAbsent(id, first -> new ArrayList<>()).add(entry);
                 }
@@ -161,5 +165,11 @@ public final class Committed {
     /// The records of a command on nodes whose logs differ from this one.
     List<Applied> displaced(@Nullable String id) {
         return displaced.getOrDefault(id, List.of());
+    }
+
+    /// Whether an operation has taken effect in the log, and no node has ever applied another entry than the others did.
+    public boolean hasKept(int operation) {
+        Command command = operation < ofOperations.length ? ofOperations[operation] : null;
+        return !hasDiverged && command != null && command.effective != null;
     }
 }

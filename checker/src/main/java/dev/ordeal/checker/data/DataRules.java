@@ -1,12 +1,14 @@
 package dev.ordeal.checker.data;
 
 import dev.ordeal.checker.Compared;
+import dev.ordeal.checker.Damage;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.commit.Breaches;
 import dev.ordeal.checker.history.History;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ public abstract class DataRules {
     private final String name;
     private final Breaches breaches;
     private final TreeSet<String> open = new TreeSet<>();
+    private final Map<String, Damage> amountByRule = new HashMap<>();
     private boolean hasUnclearAnswer;
 
     /// @param name of the check
@@ -38,6 +41,13 @@ public abstract class DataRules {
 
     final void broken(String sentence, Object... parts) {
         breaches.add(sentence, parts);
+    }
+
+    /// Sets the amount of the damage that the cases of a rule describe.
+    final void count(String rule, Damage amount) {
+        if (amount.count() > 0) {
+            amountByRule.put(rule, amount);
+        }
     }
 
     /// A reason why the check cannot be certain.
@@ -76,6 +86,13 @@ public abstract class DataRules {
                                         .breaking(it.rule()))
                         .toList();
         List<Rule> rules = Rule.of(Rule.Kind.DATA, breaches.counts().keySet());
-        return Finding.of(name, evidence, open, valid, compared, rules, all);
+        return Finding.of(
+                name,
+                Damage.addToFirstOfRule(evidence, amountByRule),
+                open,
+                valid,
+                compared,
+                rules,
+                all);
     }
 }

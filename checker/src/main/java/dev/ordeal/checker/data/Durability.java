@@ -3,6 +3,7 @@ package dev.ordeal.checker.data;
 import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.Compared.Unit;
+import dev.ordeal.checker.Damage;
 import dev.ordeal.checker.Expectations;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.RunRecord;
@@ -238,6 +239,11 @@ public final class Durability extends DataRules {
 
     /// A run must read every key that it has changed. A recorded history may have chosen some.
     private Finding summarize(long lostCommits) {
+        // Balances do not tell how many transfers are missing.
+        boolean atLeast = commits instanceof MissingTransfers;
+        count(
+                "lost commit",
+                new Damage(Damage.Fate.LOST, lostCommits, commits.count(), "commit", 0, atLeast));
         List<Integer> unread =
                 commits.changedKeys().stream().filter(key -> reads.answers(key).isEmpty()).toList();
         long unanswered = unread.stream().filter(key -> isRun || reads.wasAsked(key)).count();

@@ -2,6 +2,7 @@ package dev.ordeal.checker.data;
 
 import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.Compared.Unit;
+import dev.ordeal.checker.Damage;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.history.Denial;
@@ -143,15 +144,24 @@ public final class EventualSet extends DataRules {
 
     private Finding finding() {
         int lost = (int) elements.values().stream().filter(Element::isLost).count();
-        String many = lost > 1 ? " (%s elements are lost)".formatted(lost) : "";
+        List<Element> acknowledged =
+                elements.values().stream()
+                        .filter(element -> history.outcome(element.add) == Outcome.OK)
+                        .toList();
+        count(
+                Damage.LOST_ELEMENT,
+                Damage.ofLoss(
+                        acknowledged.stream().filter(Element::isLost).count(),
+                        acknowledged.size(),
+                        "element"));
         int stable = 0;
         int neverRead = 0;
         List<Long> stale = new ArrayList<>();
         for (Element element : elements.values()) {
             if (element.isLost()) {
                 broken(
-                        "lost element: %s, and %s lacks it, as does every later read%s",
-                        the(element.add), the(element.lastAbsent), many);
+                        "lost element: %s, and %s lacks it, as does every later read",
+                        the(element.add), the(element.lastAbsent));
             } else if (element.lastPresent < 0) {
                 neverRead++;
             } else {

@@ -3,6 +3,7 @@ package dev.ordeal.checker.data;
 import dev.ordeal.checker.Check;
 import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.Compared.Unit;
+import dev.ordeal.checker.Damage;
 import dev.ordeal.checker.Details;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
@@ -15,6 +16,7 @@ import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.commit.CommitOrder;
 import dev.ordeal.checker.commit.Committed;
+import dev.ordeal.checker.diagnosis.DamageSurvey;
 import dev.ordeal.checker.diagnosis.Diagnoser;
 import dev.ordeal.checker.diagnosis.Diagnosis;
 import dev.ordeal.checker.history.History;
@@ -44,6 +46,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +58,6 @@ public record LinearizableCheck(
         implements Check {
     public static final String PREFIX = "linearizable ";
     private static final int MAX_KEYS_LISTED = 1000;
-    private static final int MAX_KEYS_NAMED = 30;
     private static final long NAMING_STEPS = 5_000_000;
 
     /// The number of steps of the longest order that the report shows, with the state after each.
@@ -90,10 +92,11 @@ public record LinearizableCheck(
         Budget explaining = bounds.startExplaining();
         Diagnoser diagnoser = new Diagnoser(history);
         LongestOrders orders = new LongestOrders(model);
-        Iterator<Optional<String>> anomalies = nameAnomalies(parts, orders, bounds).iterator();
+        ModelAnomalies.Names names = nameAnomalies(parts, orders, bounds);
+        Iterator<Optional<String>> anomalies = names.ofParts().iterator();
         List<Witness> witnesses = new ArrayList<>();
-        List<Evidence> named = new ArrayList<>();
-        List<Evidence> unnamed = new ArrayList<>();
+        List<DamageSurvey.Violated> named = new ArrayList<>();
+        List<DamageSurvey.Violated> unnamed = new ArrayList<>();
         List<Evidence> open = new ArrayList<>();
         List<KeyResult> keys = new ArrayList<>();
         TreeMap<String, Integer> engines = new TreeMap<>();
@@ -129,7 +132,10 @@ public record LinearizableCheck(
                             shown.equals(part) ? diagnosis.happened() : evidence.sentence();
                     String whole = new Diagnosis(diagnosis.kind(), happened).sentence(part.key());
                     (isDiagnosed ? named : unnamed)
-                            .add(new Evidence(kind, whole, list(evidence.core())));
+                            .add(
+                                    new DamageSurvey.Violated(
+                                            part.part(),
+                                            new Evidence(kind, whole, list(evidence.core()))));
                     boolean ends = endsAt(part.part(), evidence.core(), way.order());
                     furthest = furthest(history, model, way, ends, explaining.part());
                 }
@@ -150,7 +156,7 @@ public record LinearizableCheck(
         named.addAll(unnamed);
         Verdict verdict =
                 !named.isEmpty()
-                        ? violated(named, run, bounds)
+                        ? violated(named, names.formerFirst(), run, bounds)
                         : !open.isEmpty()
                                 ? new Verdict.Undecided(open.getFirst().sentence(), open)
                                 : ordered(run, witnesses, operations, bounds);
@@ -170,17 +176,16 @@ public record LinearizableCheck(
                 : finding;
     }
 
-    /// Names the first violated parts if the model is a user's step function, and none otherwise. The names become part of bug ids, so
+    /// Names the violated parts if the model is a user's step function, and none otherwise. The names become part of bug ids, so
     /// their budget is in steps, which do not depend on how busy the machine is.
-    private List<Optional<String>> nameAnomalies(
+    private ModelAnomalies.Names nameAnomalies(
             List<PartResult> parts, LongestOrders orders, Bounds bounds) {
         if (!(model instanceof StepModel) || bounds.explainTime().isZero()) {
-            return List.of();
+            return new ModelAnomalies.Names(List.of(), "");
         }
         List<PartResult> violated =
                 parts.stream()
                         .filter(part -> part.decision() instanceof Decision.NotLinearizable)
-                        .limit(MAX_KEYS_NAMED)
                         .toList();
         return ModelAnomalies.name(violated, model, orders, bounds.withSteps(NAMING_STEPS).start());
     }
@@ -198,8 +203,20 @@ public record LinearizableCheck(
                 .formatted(what, why, way.order().length, part.operations());
     }
 
-    private Verdict violated(List<Evidence> evidence, RunRecord run, Bounds bounds) {
-        int others = evidence.size() - 1;
+    /// @param formerKind the [Evidence#formerKind] of the first key, if the model is a step function
+    private Verdict violated(
+            List<DamageSurvey.Violated> keys, String formerKind, RunRecord run, Bounds bounds) {
+        DamageSurvey.Violated first = keys.getFirst();
+        if (!formerKind.isEmpty()) {
+            keys.set(
+                    0, new DamageSurvey.Violated(first.part(), first.first().formerly(formerKind)));
+        }
+        IntPredicate isCommitted = operation -> committed.apply(run).hasKept(operation);
+        List<Evidence> evidence =
+                new DamageSurvey(name, run.history(), model, isCommitted, bounds.start())
+                        .survey(keys);
+        // An amount already says how many keys are damaged.
+        int others = evidence.getFirst().damage() == null ? keys.size() - 1 : 0;
         String more = others == 0 ? "" : " (and %s)".formatted(Plural.plain(others, "more key"));
         if (model instanceof Bank bank && run.expectations().minimumOperations() == 0) {
             more += BankSnapshots.overdraftHint(bank, run.history());
@@ -209,7 +226,7 @@ public record LinearizableCheck(
                 && bounds.explainTime().isPositive()) {
             more += ReversedLists.hint(list, run.history(), bounds);
         }
-        return new Verdict.Violated(evidence.getFirst().sentence() + more, evidence);
+        return new Verdict.Violated(Damage.formatHeadline(evidence) + more, evidence);
     }
 
     /// The verdict about a history of which every part has an order.

@@ -2,6 +2,7 @@ package dev.ordeal.checker.data;
 
 import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.Compared.Unit;
+import dev.ordeal.checker.Damage;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.history.Denial;
@@ -58,6 +59,8 @@ public final class OffsetLog extends DataRules {
 
     /// Acknowledged values at the end of a log that no poll returned.
     private int unread;
+
+    private long lostSends;
 
     /// Acknowledged sends without an offset, and successful polls without a list.
     private int withoutAnswer;
@@ -119,6 +122,7 @@ public final class OffsetLog extends DataRules {
                     "; %s recorded no offset or list, so less is known"
                             .formatted(Plural.plain(withoutAnswer, "operation"));
         }
+        count(Damage.LOST_WRITE, Damage.ofLoss(lostSends, countAcknowledgedSends(), "send"));
         return finding(
                 "%s sends and %s polled values fit logs of %s keys%s"
                         .formatted(sends, polled, logs.size(), rest),
@@ -354,6 +358,13 @@ public final class OffsetLog extends DataRules {
         }
     }
 
+    private long countAcknowledgedSends() {
+        return logs.values().stream()
+                .flatMap(log -> log.sent.values().stream())
+                .filter(send -> history.outcome(send) == Outcome.OK)
+                .count();
+    }
+
     /// Finds acknowledged values that no poll returned, although a poll returned a later offset.
     private void lost(Log log) {
         long furthest = Long.MIN_VALUE;
@@ -369,6 +380,7 @@ public final class OffsetLog extends DataRules {
             budget.step();
             Entry one = entry.getValue();
             if (!log.polled.containsKey(one.value)) {
+                lostSends += history.outcome(one.operation) == Outcome.OK ? 1 : 0;
                 broken(
                         "lost write: nobody polled what %s put at offset %s, though %s saw offset %s",
                         the(one.operation), entry.getKey(), the(by), furthest);
@@ -395,10 +407,12 @@ public final class OffsetLog extends DataRules {
             unread++;
             String where = offset == null ? "" : " at offset " + offset;
             switch (log.tail.since(history.returnRank(send))) {
-                case TWICE ->
-                        broken(
-                                "lost write: nobody polled what %s put%s, and later polls came to the end of the log",
-                                the(send), where);
+                case TWICE -> {
+                    lostSends++;
+                    broken(
+                            "lost write: nobody polled what %s put%s, and later polls came to the end of the log",
+                            the(send), where);
+                }
                 case PERHAPS ->
                         open(
                                 "nobody polled what %s put%s, and a later poll was empty: it is lost, or the poll was too early; poll until a reader has two empty answers",

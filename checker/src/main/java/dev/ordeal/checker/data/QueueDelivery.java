@@ -2,6 +2,7 @@ package dev.ordeal.checker.data;
 
 import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.Compared.Unit;
+import dev.ordeal.checker.Damage;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.bounds.Budget;
@@ -64,7 +65,15 @@ public final class QueueDelivery extends DataRules {
             }
         }
         queues.values().forEach(this::delivered);
-        queues.values().forEach(this::lost);
+        long lost = 0;
+        for (Queue queue : queues.values()) {
+            lost += checkLosses(queue);
+        }
+        boolean hasUnanswered =
+                queues.values().stream().anyMatch(queue -> !queue.unanswered.isEmpty());
+        count(
+                Damage.LOST_ELEMENT,
+                new Damage(Damage.Fate.LOST, lost, acknowledged, "element", 0, hasUnanswered));
         if (acknowledged == 0) {
             open("no enqueue was acknowledged, so there is nothing to lose");
         }
@@ -124,7 +133,8 @@ public final class QueueDelivery extends DataRules {
         });
     }
 
-    private void lost(Queue queue) {
+    /// Returns the number of elements that are certainly lost.
+    private long checkLosses(Queue queue) {
         List<Integer> missing = new ArrayList<>();
         boolean left = false;
         for (var entry : queue.enqueueOf.entrySet()) {
@@ -144,7 +154,7 @@ public final class QueueDelivery extends DataRules {
                     "a queue was not emptied at the end, so it is unknown whether elements are missing");
         }
         if (missing.isEmpty()) {
-            return;
+            return 0;
         }
         missing.sort(null);
         long taken =
@@ -162,5 +172,6 @@ public final class QueueDelivery extends DataRules {
                     the(queue.empty),
                     taken == 0 ? "" : excuse);
         }
+        return Math.max(0, missing.size() - taken);
     }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.checker.data;
 import dev.ordeal.checker.Check;
 import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.Compared.Unit;
+import dev.ordeal.checker.Damage;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Severity;
@@ -131,8 +132,28 @@ public final class StaleReadsCheck {
             pieces.addAll(behind.values());
         }
         impossible.values().forEach(core -> pieces.add(evidence.ofCore(core)));
-        pieces.sort(Comparator.comparing(piece -> Severity.of(check, piece.kind())));
+        pieces.sort(
+                Comparator.comparing(
+                        piece -> !Severity.of(check, piece.kind()).equals(Severity.LOST_DATA)));
         long writes = IntStream.range(0, history.size()).filter(this::isAcknowledgedChange).count();
+        int lostKeys =
+                (int)
+                        pieces.stream()
+                                .filter(piece -> piece.kind().equals(Damage.LOST_WRITE))
+                                .count();
+        if (lostKeys > 0 && lostKeys <= writes) {
+            pieces.set(
+                    0,
+                    pieces.getFirst()
+                            .withDamage(
+                                    new Damage(
+                                            Damage.Fate.LOST,
+                                            lostKeys,
+                                            writes,
+                                            "write",
+                                            lostKeys,
+                                            true)));
+        }
         long reads = IntStream.range(0, history.size()).filter(lagging::isRead).count();
         Compared compared = Compared.of(writes, Unit.WRITE).and(reads, Unit.READ);
         if (answers.rounds.exist()) {
@@ -143,7 +164,7 @@ public final class StaleReadsCheck {
         }
         Finding finding =
                 Finding.of(check, pieces, doubts(), valid(compared), compared, List.of(), Map.of());
-        return pieces.size() > 1
+        return pieces.size() > 1 && pieces.getFirst().damage() == null
                 ? finding.withSentence(
                         "%s (and %s)"
                                 .formatted(

@@ -6,20 +6,25 @@ import static dev.ordeal.checker.txn.TransactionChecker.readWriteRegister;
 import dev.ordeal.checker.Check;
 import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.Compared.Unit;
+import dev.ordeal.checker.Damage;
 import dev.ordeal.checker.Details;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Rule;
 import dev.ordeal.checker.RunRecord;
+import dev.ordeal.checker.Severity;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.bounds.Budget;
+import dev.ordeal.checker.diagnosis.CoreFate;
+import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.txn.Anomaly;
 import dev.ordeal.checker.txn.ConsistencyModel;
 import dev.ordeal.checker.txn.TransactionChecker.Keys;
 import dev.ordeal.checker.txn.TransactionReport;
 import dev.ordeal.checker.txn.Transactions;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -73,7 +78,7 @@ public record TransactionCheck(String name, ConsistencyModel model, boolean list
         Set<Anomaly.Kind> seen = report.counts().keySet();
         List<String> kinds = seen.stream().filter(model::forbids).map(Anomaly.Kind::title).toList();
         Details details = Details.of(null, "cycles", time, figures);
-        Verdict verdict = verdict(report);
+        Verdict verdict = verdict(report, run.history());
         if (verdict instanceof Verdict.Valid && transactions.changedSteps().isPresent()) {
             verdict = new Verdict.Undecided(transactions.changedSteps().get());
         }
@@ -115,14 +120,21 @@ public record TransactionCheck(String name, ConsistencyModel model, boolean list
                 stronger.edges());
     }
 
-    private Verdict verdict(TransactionReport report) {
-        List<Evidence> evidence =
+    private Verdict verdict(TransactionReport report, History history) {
+        CoreFate fates = new CoreFate(history);
+        List<Evidence> found =
                 report.anomalies().stream()
                         .filter(anomaly -> model.forbids(anomaly.kind()))
                         .sorted(Comparator.comparing(Anomaly::kind))
                         .map(TransactionCheck::evidence)
                         .toList();
-        if (!evidence.isEmpty()) {
+        if (!found.isEmpty()) {
+            List<Evidence> named =
+                    new ArrayList<>(found.stream().map(piece -> nameByFate(piece, fates)).toList());
+            if (!named.getFirst().equals(found.getFirst())) {
+                named.set(0, named.getFirst().formerly(found.getFirst().kind()));
+            }
+            List<Evidence> evidence = Severity.sortWorstFirst(name, named);
             String sentence =
                     "%s; that is not %s".formatted(evidence.getFirst().sentence(), model.title());
             return new Verdict.Violated(sentence, evidence);
@@ -139,6 +151,22 @@ public record TransactionCheck(String name, ConsistencyModel model, boolean list
                 "%s transactions show nothing that %s forbids"
                                 .formatted(report.transactions(), model.title())
                         + (stronger.isEmpty() ? "" : others));
+    }
+
+    /// Renames a stale read unless the write that it has missed is seen again.
+    private static Evidence nameByFate(Evidence piece, CoreFate fates) {
+        if (!piece.kind().equals(Damage.STALE_READ)) {
+            return piece;
+        }
+        String kind =
+                switch (fates.findInTransactions(piece.operations())) {
+                    case LOST -> "lost commit";
+                    case UNKNOWN -> Damage.LOSS_OR_STALE_READ;
+                    case SURVIVED -> Damage.STALE_READ;
+                };
+        String sentence = kind + piece.sentence().substring(piece.kind().length());
+        return new Evidence(
+                kind, sentence, piece.operations(), List.of(), List.of(), piece.steps());
     }
 
     /// The name in the literature stands after the common one, if the two differ much.

@@ -2,6 +2,7 @@ package dev.ordeal.checker.diagnosis;
 
 import static java.util.stream.Collectors.toSet;
 
+import dev.ordeal.checker.Damage;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
@@ -23,12 +24,14 @@ final class Core {
     private final List<Operation> operations;
     private final boolean manyNodes;
     private final LossOrLag lossOrLag;
+    private final Damage.@Nullable Fate fate;
 
     Core(History history, int[] core) {
-        this(history, core, new LossOrLag(history));
+        this(history, core, new LossOrLag(history), null);
     }
 
-    Core(History history, int[] core, LossOrLag lossOrLag) {
+    Core(History history, int[] core, LossOrLag lossOrLag, Damage.@Nullable Fate fate) {
+        this.fate = fate;
         this.lossOrLag = lossOrLag;
         this.history = history;
         this.operations = Arrays.stream(core).sorted().mapToObj(history::operation).toList();
@@ -46,6 +49,11 @@ final class Core {
 
     LossOrLag lossOrLag() {
         return lossOrLag;
+    }
+
+    /// The fate of the write that these operations have missed, if a survey has found it.
+    Optional<Damage.Fate> fate() {
+        return Optional.ofNullable(fate);
     }
 
     int size() {

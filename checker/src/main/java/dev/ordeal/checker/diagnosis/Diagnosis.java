@@ -1,5 +1,6 @@
 package dev.ordeal.checker.diagnosis;
 
+import dev.ordeal.checker.Damage;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.linear.Descriptions;
@@ -20,8 +21,9 @@ public record Diagnosis(String kind, String happened) {
     public static final String NO_ORDER = "no order";
 
     public static final String TWO_HOLDERS = "two holders";
-    public static final String STALE_READ = "stale read";
 
+    private static final String CANNOT_TELL =
+            "; the record cannot tell whether that change survived";
     static final String CAME_BACK = "a value came back";
 
     private static final List<Function<Core, Optional<Diagnosis>>> DIAGNOSES =
@@ -63,7 +65,8 @@ public record Diagnosis(String kind, String happened) {
                     + "not linearizable: "
                     + happened;
         }
+        String doubt = kind.equals(Damage.LOSS_OR_STALE_READ) ? CANNOT_TELL : "";
         String of = kind.equals(CAME_BACK) ? " to " : " of ";
-        return kind + (key == null ? "" : of + Descriptions.value(key)) + ": " + happened;
+        return kind + (key == null ? "" : of + Descriptions.value(key)) + ": " + happened + doubt;
     }
 }

@@ -17,10 +17,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/// Decides whether reads of an old value show that a newer one is gone, or may come from nodes that lag.
+/// Estimates from the reads of one core whether a newer value is gone, or their nodes lag. Stored bug ids depend on that first
+/// impression. [DamageSurvey] decides what is reported.
 final class LossOrLag {
     /// Without a fault, a value that is missing for less than this may still be on its way.
-    private static final long SETTLED_NANOS = 2_000_000_000L;
+    static final long SETTLED_NANOS = 2_000_000_000L;
 
     private static final int NONE = -1;
 
@@ -56,7 +57,7 @@ final class LossOrLag {
     }
 
     /// Whether each node that answers reads from then on has answered one of these.
-    private boolean coverAllNodes(List<Operation> reads) {
+    boolean coverAllNodes(List<Operation> reads) {
         Set<String> nodes =
                 reads.stream()
                         .map(Operation::node)
@@ -138,7 +139,7 @@ final class LossOrLag {
         return history.returnedNanos(one) < history.invokedNanos(other);
     }
 
-    private boolean hasFaultBetween(long fromNanos, long toNanos) {
+    boolean hasFaultBetween(long fromNanos, long toNanos) {
         Set<Object> strikes = new HashSet<>();
         history.nemesis(NemesisEvent.FaultInjected.class)
                 .filter(injected -> injected.timeNanos() <= toNanos)

@@ -2,6 +2,7 @@ package dev.ordeal.checker.diagnosis;
 
 import static java.util.stream.Collectors.groupingBy;
 
+import dev.ordeal.checker.Damage;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.model.Absent;
@@ -172,7 +173,9 @@ record Registers(Core core) {
                                         + replacedValue
                                         + " with "
                                         + text(left(by));
-        if (isGone(by, origins) && !mayBeOlder(by, old)) {
+        if (core.fate()
+                .map(Damage.Fate.LOST::equals)
+                .orElseGet(() -> isGone(by, origins) && !mayBeOlder(by, old))) {
             String later = core.gap(by, stale) + " later " + still;
             return cameBack(stale, old, core.gap(by, stale) + " after " + after)
                     .or(() -> lostWrite(by, later));

@@ -1,11 +1,11 @@
 package dev.ordeal.checker.judge;
 
+import dev.ordeal.checker.Damage;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.commit.Applied;
-import dev.ordeal.checker.diagnosis.Diagnosis;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
@@ -91,8 +91,16 @@ public final class CutOffNodes {
                         .findFirst();
         return isolation
                 .map(it ->
-                        finding.with(new Verdict.Violated(words(it) + "; " + sentence, evidence)))
+                        finding.with(
+                                new Verdict.Violated(addTo(sentence, piece, words(it)), evidence)))
                 .orElse(finding);
+    }
+
+    /// Puts the node before the example, but behind the amount with which the sentence of a loss begins.
+    private static String addTo(String sentence, Evidence example, String node) {
+        int start =
+                example.damage() == null ? 0 : Math.max(0, sentence.indexOf(example.sentence()));
+        return sentence.substring(0, start) + node + "; " + sentence.substring(start);
     }
 
     /// Whether the isolated node itself answered an operation that began and ended during its isolation.
@@ -156,7 +164,7 @@ public final class CutOffNodes {
                         .toList();
         Predicate<Operation> reads =
                 operation -> Operation.reads(operation.f(), operation.argument());
-        return piece.kind().equals(Diagnosis.STALE_READ)
+        return List.of(Damage.STALE_READ, Damage.LOSS_OR_STALE_READ).contains(piece.kind())
                 ? operations.stream().filter(reads).limit(1)
                 : operations.stream()
                         .filter(

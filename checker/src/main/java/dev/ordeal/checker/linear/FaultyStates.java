@@ -90,6 +90,14 @@ final class FaultyStates<S> {
         return fitsAny(afterGap, call);
     }
 
+    /// Whether a call fits the last state, perhaps after the open changes, but none of the earlier ones that a wrong answer fits.
+    boolean needsLastState(Call call, Call wrong) {
+        return fitsAny(List.of(states.getLast()), call)
+                && !fitsAny(
+                        states.stream().filter(state -> step(state, wrong).isPresent()).toList(),
+                        call);
+    }
+
     private boolean fitsAny(Collection<S> candidates, Call call) {
         Set<S> possible = new LinkedHashSet<>(candidates);
         for (Call change : pending) {

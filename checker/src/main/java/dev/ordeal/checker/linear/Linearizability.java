@@ -214,7 +214,7 @@ public final class Linearizability {
     }
 
     /// Minimizes the core of a violation, and adds a sentence if there is none. It never changes the verdict.
-    private static PartResult explained(PartResult result, Model<?> model, Budget budget) {
+    static PartResult explained(PartResult result, Model<?> model, Budget budget) {
         Part part = result.part;
         if (!(result.decision instanceof Decision.NotLinearizable(String sentence, int[] proof))
                 || !provesByCores(result.engine)) {

@@ -23,7 +23,8 @@ import java.util.stream.IntStream;
 /// | name | the answer fits | apart from that answer |
 /// |---|---|---|
 /// | `stale read` | an earlier state | all changes and final reads are right |
-/// | `lost write` | a state that lacks acknowledged changes | a change or a final read lacks them too, or the node goes on accepting changes |
+/// | `data loss or stale read` | an earlier state | the same, but nothing that follows needs the missed state |
+/// | `lost write` | a state that lacks acknowledged changes | a change or a final read lacks them too |
 /// | `impossible result of F` | no such state | all is right but the results of the operation F |
 /// | `impossible state` | no such state | other operations are wrong too |
 ///
@@ -33,6 +34,7 @@ import java.util.stream.IntStream;
 public final class ModelAnomalies<S> {
     private static final String STALE_READ = "stale read";
     private static final String LOST_WRITE = "lost write";
+    private static final String LOSS_OR_STALE_READ = "data loss or stale read";
     private static final String IMPOSSIBLE_STATE = "impossible state";
 
     /// A node counts as accepting changes if it acknowledges one of so many that follow its answer.
@@ -42,9 +44,14 @@ public final class ModelAnomalies<S> {
     ///
     /// @param isUncertain whether a stale read may also be a lost write, because the key was changed before anybody looked again
     /// @param showsLag whether a later read saw the state that a stale read had missed
-    private record Anomaly(String name, boolean isUncertain, boolean showsLag) {
+    /// @param mayBeLoss whether no later answer needs the missed state, and nothing says that the node only lagged
+    private record Anomaly(String name, boolean isUncertain, boolean showsLag, boolean mayBeLoss) {
         Anomaly(String name) {
-            this(name, false, false);
+            this(name, false, false, false);
+        }
+
+        String nameByFate() {
+            return mayBeLoss ? LOSS_OR_STALE_READ : name;
         }
     }
 
@@ -77,28 +84,41 @@ public final class ModelAnomalies<S> {
                         budget);
     }
 
-    /// Names the violation of each part, in their order. A name is empty if the budget does not suffice for it.
+    /// The names of the violations of one history.
+    ///
+    /// @param ofParts in the order of the parts; a name is empty if the budget did not suffice for it
+    /// @param formerFirst the name that releases up to 0.7.0 gave to the first, if that was another one; otherwise empty
+    public record Names(List<Optional<String>> ofParts, String formerFirst) {}
+
+    /// Names the violation of each part.
     ///
     /// @param violated the parts of one history that are not linearizable by this model
-    public static List<Optional<String>> name(
+    public static Names name(
             List<PartResult> violated, Model<?> model, LongestOrders orders, Budget budget) {
         List<Optional<Anomaly>> anomalies =
                 violated.stream()
                         .map(part -> examine(part, model, orders.find(part, budget), budget))
                         .toList();
+        List<Optional<String>> names =
+                anomalies.stream().map(it -> it.map(Anomaly::nameByFate)).toList();
         List<Anomaly> found = anomalies.stream().flatMap(Optional::stream).toList();
-        // Where one key has lost a write, the stale reads of other keys most likely show the same
-        // loss.
+        String formerFirst =
+                anomalies.stream()
+                        .findFirst()
+                        .flatMap(first -> first)
+                        .map(first -> findFormerName(first, found))
+                        .filter(former -> !names.getFirst().equals(Optional.of(former)))
+                        .orElse("");
+        return new Names(names, formerFirst);
+    }
+
+    /// Stored ids count the stale reads of all keys as lost writes if one key has lost a write, or none has shown lag.
+    private static String findFormerName(Anomaly first, List<Anomaly> found) {
         boolean hasLoss =
                 found.stream().anyMatch(anomaly -> anomaly.name.equals(LOST_WRITE))
                         || (found.stream().anyMatch(Anomaly::isUncertain)
                                 && found.stream().noneMatch(Anomaly::showsLag));
-        return anomalies.stream()
-                .map(anomaly ->
-                        anomaly.map(Anomaly::name)
-                                .map(name ->
-                                        hasLoss && name.equals(STALE_READ) ? LOST_WRITE : name))
-                .toList();
+        return hasLoss && first.name.equals(STALE_READ) ? LOST_WRITE : first.name;
     }
 
     private static <S> Optional<Anomaly> examine(
@@ -131,7 +151,13 @@ public final class ModelAnomalies<S> {
         }
         if (areOnlyReadsWrong && states.fitsEarlierState(wrong)) {
             boolean showsLag = isMissedStateSeenLater();
-            return new Anomaly(STALE_READ, !showsLag && acceptsChanges(), showsLag);
+            boolean isUncertain = !showsLag && acceptsChanges();
+            boolean mayLag =
+                    history.answeringNode(part.operation(culprit)) != null
+                            && hasLaterChanges()
+                            && !acceptsChanges();
+            return new Anomaly(
+                    STALE_READ, isUncertain, showsLag, !mayLag && !isMissedStateNeededLater());
         }
         if (states.fitsEarlierState(wrong) || states.fitsStateWithGap(wrong)) {
             return new Anomaly(LOST_WRITE);
@@ -169,6 +195,32 @@ public final class ModelAnomalies<S> {
                         call.hasResult()
                                 && states.isObservation(call)
                                 && states.fitsLastState(call));
+    }
+
+    /// Whether a later answer fits the state that the wrong one has missed, but no state that it may have seen.
+    private boolean isMissedStateNeededLater() {
+        for (int i = culprit + 1; i < part.size(); i++) {
+            Call call = part.call(i);
+            if (part.required(i)
+                    && part.invokeRank(i) > part.returnRank(culprit)
+                    && states.needsLastState(call, part.call(culprit))) {
+                return true;
+            }
+            if (!states.isObservation(call)) {
+                return false; // It may have made that state again.
+            }
+        }
+        return false;
+    }
+
+    /// Whether enough changes follow the wrong answer to tell that its node accepted none.
+    private boolean hasLaterChanges() {
+        return IntStream.range(part.operation(culprit) + 1, history.size())
+                        .filter(i -> history.outcome(i) == Outcome.OK)
+                        .filter(i -> !states.isObservation(Call.of(history, i)))
+                        .limit(NEXT_CHANGES)
+                        .count()
+                == NEXT_CHANGES;
     }
 
     /// Whether the node that gave the wrong answer acknowledged one of the next changes, of any key. One that only lags behind, such as

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.groupingBy;
 import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.Compared;
 import dev.ordeal.checker.Compared.Unit;
+import dev.ordeal.checker.Damage;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Rule;
@@ -371,9 +372,16 @@ public final class NodeChecks {
         }
         List<Evidence> evidence =
                 breaches.stream().distinct().map(breach -> evidence(check, breach)).toList();
+        int lost = found.counts().getOrDefault(CommitRules.ACKNOWLEDGED, 0);
+        long writes =
+                IntStream.range(0, history.size())
+                        .filter(i -> history.outcome(i) == Outcome.OK && !history.onlyReads(i))
+                        .count();
         return Finding.of(
                 check,
-                evidence,
+                Damage.addToFirstOfRule(
+                        evidence,
+                        Map.of(CommitRules.ACKNOWLEDGED, Damage.ofLoss(lost, writes, "write"))),
                 open,
                 kept,
                 compared,

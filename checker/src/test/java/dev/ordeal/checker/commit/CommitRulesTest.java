@@ -111,7 +111,7 @@ class CommitRulesTest {
     }
 
     @Test
-    void theVerdictNamesTheLowestIndexThatDiffersAndKeepsItsRules() {
+    void theLossLeadsAndIsFollowedByTheLowestIndexThatDiffers() {
         List<NodeStreams> nodes =
                 List.of(
                         streams("n1", N1.replace("c1-1", "c9-9"), ""),
@@ -125,13 +125,13 @@ class CommitRulesTest {
                                         history, nodes, List.of("commit"), Expectations.none()),
                                 Bounds.defaults());
 
-        assertThat(finding.verdict().sentence())
+        assertThat(((Verdict.Violated) finding.verdict()).evidence().get(1).sentence())
                 .startsWith("the nodes' logs diverged: at index 2, n1 applied c0-1");
         assertThat(finding.rules())
                 .extracting(Rule::name)
                 .containsExactly(CommitRules.ACKNOWLEDGED, "one entry for each index");
-        assertThat(((Verdict.Violated) finding.verdict()).evidence().get(1).sentence())
-                .startsWith("an acknowledged write was lost: ")
+        assertThat(finding.verdict().sentence())
+                .startsWith("lost 1 of 2 acknowledged writes; an acknowledged write was lost: ")
                 .contains("at index 3, n2 applied c1-1", "but n1 applied c9-9");
     }
 

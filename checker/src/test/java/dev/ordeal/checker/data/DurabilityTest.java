@@ -136,7 +136,7 @@ final class DurabilityTest {
 
         assertThat(judgeHistory().verdict().sentence())
                 .isEqualTo(
-                        "lost commit: T0 appended 1 to key x and was acknowledged, but 3 s later the final read T2 at n2 found [2]");
+                        "lost 1 of 2 acknowledged commits; lost commit: T0 appended 1 to key x and was acknowledged, but 3 s later the final read T2 at n2 found [2]");
     }
 
     @ParameterizedTest
@@ -165,7 +165,7 @@ final class DurabilityTest {
                     """
                     30 | [1] | [1] | true  | the final reads of 1 key lack none of 1 acknowledged commit
                     30 | [1] | []  | true  | missing commit: T0
-                    30 | []  | []  | true  | lost commit: T0
+                    30 | []  | []  | true  | lost 1 of 1 acknowledged commit; lost commit: T0
                     29 | []  | []  | true  | T0 appended
                     30 | []  | []  | false | T0 appended
                     """)

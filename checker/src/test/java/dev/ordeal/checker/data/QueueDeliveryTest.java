@@ -51,7 +51,9 @@ final class QueueDeliveryTest {
                         p2 dequeue q    41..50  ok absent
                         """);
         assertThat(verdict).isInstanceOf(Verdict.Violated.class);
-        assertThat(verdict.sentence()).startsWith("lost element: ").contains("enqueue of q=1");
+        assertThat(verdict.sentence())
+                .startsWith("lost 1 of 2 acknowledged elements; lost element: ")
+                .contains("enqueue of q=1");
     }
 
     @Test

@@ -112,7 +112,8 @@ final class StaleReadsCheckTest {
 
     @Test
     void compareAndSetsMustNotLag() {
-        assertThat(afterTwoWrites("p2 cas x 1 3 40..41 ok")).startsWith("violated: lost write");
+        assertThat(afterTwoWrites("p2 cas x 1 3 40..41 ok"))
+                .startsWith("violated: lost at least 1 of 3 acknowledged writes; lost write");
         assertThat(afterTwoWrites("p2 cas x 2 3 40..41 mismatch"))
                 .startsWith("violated: wrong refusal");
     }
@@ -130,7 +131,7 @@ final class StaleReadsCheckTest {
                         "violated: no convergence of x: at the end n2 read \"2\" and n3 read \"1\"");
         assertThat(endingWith(1, 1))
                 .isEqualTo(
-                        "violated: lost write of x: at the end n2, n3 still read \"1\", 37 ns after process 1's write of x=\"2\" at n1");
+                        "violated: lost at least 1 of 2 acknowledged writes; lost write of x: at the end n2, n3 still read \"1\", 37 ns after process 1's write of x=\"2\" at n1");
     }
 
     @ParameterizedTest

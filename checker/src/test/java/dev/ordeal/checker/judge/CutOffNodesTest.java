@@ -57,7 +57,7 @@ final class CutOffNodesTest {
 
     @Test
     void aHistoryThatIsJudgedWithoutItsRunNamesTheNodeToo() throws Exception {
-        RunRecord run = record(CUT + read(2, "n3", 1) + HEALED);
+        RunRecord run = record(CUT + read(2, "n3", 1) + HEALED + read(4, "n3", 2));
         Finding finding = new Judge().check("linearizable register", run, Bounds.defaults());
         assertThat(finding.verdict().sentence()).startsWith("cut-off node: n3 ");
     }
@@ -81,7 +81,7 @@ final class CutOffNodesTest {
                 {"time":1700000000,"process":4,"type":"ok","f":"write","key":"x"}
                 """;
         assertThat(judge(CUT + alsoN1 + read(2, "n3", 2)).sentence())
-                .startsWith("cut-off node: n3 ");
+                .startsWith("1 of 3 acknowledged writes may be lost; cut-off node: n3 ");
     }
 
     /// A write that is sent to n3 during the cut, and is acknowledged a second later.
@@ -131,7 +131,9 @@ final class CutOffNodesTest {
     @Test
     void itIsNoViolationByItselfAndNoCauseOfOthers() throws Exception {
         assertThat(judge(CUT + read(2, "n3", 2) + HEALED)).isInstanceOf(Verdict.Valid.class);
-        String later = judge(CUT + read(2, "n3", 2) + HEALED + read(4, "n3", 1)).sentence();
+        String later =
+                judge(CUT + read(2, "n3", 2) + HEALED + read(4, "n3", 1) + read(5, "n3", 2))
+                        .sentence();
         assertThat(later).startsWith("stale read of x: ");
         String other = judge(CUT + read(2, "n1", 1) + HEALED + read(4, "n1", 2)).sentence();
         assertThat(other).startsWith("stale read of x: ");
@@ -141,7 +143,8 @@ final class CutOffNodesTest {
     void aCutOffNodeThatGaveTheNewerAnswerIsNotNamed() throws Exception {
         String unanswered =
                 CUT.replace("\"process\":1,\"type\":\"ok\"", "\"process\":1,\"type\":\"info\"");
-        Verdict verdict = judge(unanswered + read(2, "n3", 2) + HEALED + read(4, "n1", 1));
+        Verdict verdict =
+                judge(unanswered + read(2, "n3", 2) + HEALED + read(4, "n1", 1) + read(5, "n1", 2));
         assertThat(verdict.sentence()).startsWith("stale read of x: ").contains("had read 2");
     }
 }

@@ -129,6 +129,7 @@ final class ModelAnomaliesTest {
                         .filter(part -> part.decision() instanceof Decision.NotLinearizable)
                         .toList();
         return ModelAnomalies.name(violated, LEASES, new LongestOrders(LEASES), naming.start())
+                .ofParts()
                 .stream()
                 .findFirst()
                 .map(name -> name.orElse("unnamed"));
@@ -150,7 +151,10 @@ final class ModelAnomaliesTest {
                         .flatMap(Optional::stream)
                         .toList();
 
-        assertThat(names).hasSizeGreaterThan(20).containsOnly(name);
+        // A change may follow the wrong answer at once, and hide whether the missed state was still
+        // there.
+        assertThat(names).isSubsetOf(name, "data loss or stale read");
+        assertThat(names).filteredOn(name::equals).hasSizeGreaterThan(20);
     }
 
     @Test

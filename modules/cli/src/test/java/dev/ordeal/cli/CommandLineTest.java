@@ -199,7 +199,7 @@ final class CommandLineTest {
                 arguments("verify .", ". is not a run directory: it has no spec.json"),
                 arguments(
                         "run register --system primary-backup --bug backup_reads",
-                        "there is no bug \"backup_reads\"; choose from early-ack, backup-reads. Did you mean \"backup-reads\"?"));
+                        "there is no bug \"backup_reads\"; choose from early-ack, backup-reads, briefly-empty. Did you mean \"backup-reads\"?"));
     }
 
     @ParameterizedTest

@@ -30,11 +30,16 @@ import java.util.function.Consumer;
 /// A second system for the simulator: registers on a primary (n1) with one backup (n2). There is no fail-over. Other nodes
 /// forward requests to the primary. It acknowledges a change when the change is on both disks.
 ///
-/// Two bugs can be planted. `early-ack`: the primary acknowledges changes before they are on a disk. `backup-reads`: the backup
+/// Bugs can be planted. `early-ack`: the primary acknowledges changes before they are on a disk. `backup-reads`: the backup
 /// answers reads.
 public final class PrimaryBackup implements SimulatedSystem, Deployment, SimulatedClient {
     static final String EARLY_ACK = "early-ack";
     static final String BACKUP_READS = "backup-reads";
+
+    /// For a few reads the primary hides the first value of `k1`. Other reads see it before and afterwards, so it cannot be lost.
+    private static final String BRIEFLY_EMPTY = "briefly-empty";
+
+    private static final int EMPTY_READS = 10;
 
     /// Limits that can be planted like bugs: the client ignores the key, or changes of other keys do nothing.
     public static final String ONE_KEY = "one-key";
@@ -52,7 +57,7 @@ public final class PrimaryBackup implements SimulatedSystem, Deployment, Simulat
 
     @Override
     public List<String> bugs() {
-        return List.of(EARLY_ACK, BACKUP_READS);
+        return List.of(EARLY_ACK, BACKUP_READS, BRIEFLY_EMPTY);
     }
 
     @Override
@@ -119,6 +124,7 @@ public final class PrimaryBackup implements SimulatedSystem, Deployment, Simulat
         private int durable;
         private int onBackup;
         private int applied;
+        private int lateReads;
 
         Node(Host host, String bug) throws IOException {
             this.host = host;
@@ -189,7 +195,17 @@ public final class PrimaryBackup implements SimulatedSystem, Deployment, Simulat
         @Override
         public void request(Object admitted, Consumer<Object> onResponse) throws IOException {
             Operation operation = (Operation) admitted;
-            if (!primary && !(operation.reads() && bug.equals(BACKUP_READS))) {
+            boolean isHiding =
+                    primary
+                            && bug.equals(BRIEFLY_EMPTY)
+                            && "k1".equals(operation.key())
+                            && values.containsKey("k1")
+                            && lateReads < 3 * EMPTY_READS;
+            if (isHiding && !operation.reads()) {
+                onResponse.accept(new Completion.Failed("busy"));
+            } else if (isHiding && lateReads++ / EMPTY_READS == 1) {
+                onResponse.accept(Completion.saw(null));
+            } else if (!primary && !(operation.reads() && bug.equals(BACKUP_READS))) {
                 peers.getFirst().call(operation, 1_000_000_000, onResponse);
             } else if (!operation.reads()) {
                 store(operation);

@@ -1,5 +1,6 @@
 package dev.ordeal.cli.night;
 
+import dev.ordeal.checker.CheckRole;
 import dev.ordeal.results.night.Bug;
 import dev.ordeal.results.night.Night.State;
 import dev.ordeal.results.night.Sightings;
@@ -85,7 +86,8 @@ record BugGroups(Map<String, IdStatus> statuses, List<Bug> earlier) {
 
     /// Two ids for the same symptom differ in the faults that they need, so that symptom alone does not relate them.
     private boolean areRelated(IdStatus one, IdStatus other) {
-        if (!areAlike(one, other)) {
+        if (!areAlike(one, other)
+                || areDifferentDamage(one.bug.signature(), other.bug.signature())) {
             return false;
         }
         List<IdStatus> alike =
@@ -95,6 +97,13 @@ record BugGroups(Map<String, IdStatus> statuses, List<Bug> earlier) {
                 .map(Symptom::signature)
                 .filter(symptom -> !one.hasSymptom(symptom) || !other.hasSymptom(symptom))
                 .anyMatch(ofOther::contains);
+    }
+
+    /// Whether two ids name different classes of damage that clients have suffered. Each of those is a bug of its own.
+    static boolean areDifferentDamage(Signature one, Signature other) {
+        return one.severity() != other.severity()
+                && Stream.of(one, other)
+                        .allMatch(id -> CheckRole.ofBuiltIn(id.check()) == CheckRole.HISTORY);
     }
 
     private static boolean areAlike(IdStatus one, IdStatus other) {

@@ -228,7 +228,10 @@ final class NightTriage {
         violations.add(turn.campaign(), signature, remembered.sentence(), command, List.of());
         violations.addRun(signature, again, command, null);
         keepWorstSymptom(turn, signature, again, null);
-        report(turn, plan, judgement, bug.othersIn(plan, judgement), null, command);
+        // A stored bug that turns out to damage data is also reported under its new name.
+        BugId stored = BugId.of(signature);
+        BugId accepted = stored.accepts(bug) ? bug : stored;
+        report(turn, plan, judgement, accepted.othersIn(plan, judgement), null, command);
         new Triage(results, turn.triageDeadline())
                 .shrinking(
                         RUNS_FOR_KNOWN,

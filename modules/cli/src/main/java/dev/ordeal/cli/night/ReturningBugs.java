@@ -38,6 +38,9 @@ record ReturningBugs(Violations violations, Suite suite) {
     /// While a bug is open, another anomaly or class of fault is another bug. Another rule inside the nodes is not.
     private boolean mayHaveOtherId(Sightings bug, Violation found) {
         String id = bug.signature().id();
+        if (BugGroups.areDifferentDamage(bug.signature(), found.bug().toSignature())) {
+            return false;
+        }
         if (bug.count().gone()) {
             return !suite.known().containsKey(id);
         }
@@ -61,7 +64,7 @@ record ReturningBugs(Violations violations, Suite suite) {
                 .map(plan -> plan.planting(tonight.spec().bug()))
                 .filter(plan -> Executor.of(plan).isDeterministic())
                 .map(plan -> Try.of(plan, Executor.of(plan, turn.triageDeadline())))
-                .filter(done -> BugId.of(bug.signature()).isIn(done.outcome().judgement()))
+                .flatMap(done -> BugId.of(bug.signature()).findIn(done.outcome().judgement()))
                 .isPresent();
     }
 }

@@ -101,10 +101,7 @@ final class SearchPrinter implements Exploration.Listener, AutoCloseable {
                 "bug "
                         + finding.signature().id()
                         + ": "
-                        + Printable.line(
-                                Secrets.KNOWN.masked(
-                                        finding.signature()
-                                                .titleFor(finding.violation().sentence()))));
+                        + Printable.line(Secrets.KNOWN.masked(finding.signature().title())));
     }
 
     /// Whether it has printed a new bug.

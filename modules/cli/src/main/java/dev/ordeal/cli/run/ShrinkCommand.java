@@ -183,7 +183,7 @@ public final class ShrinkCommand extends OrdealCommand {
             return Optional.empty();
         }
         RunDirectory run = RunDirectory.open(plan);
-        return BugId.first(given, StoredFindings.judge(run, JudgedRun.record(run)));
+        return BugId.worst(given, StoredFindings.judge(run, JudgedRun.record(run)));
     }
 
     private int onRealNodes(Scenario given, @Nullable BugId bug) {

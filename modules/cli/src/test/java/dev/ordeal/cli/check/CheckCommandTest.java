@@ -90,7 +90,7 @@ final class CheckCommandTest {
         assertThat(check("@stale.jsonl", "--model", "register")).isEqualTo(1);
         assertThat(out.toString())
                 .startsWith(
-                        "VIOLATED: stale read of x: process 1 still read absent, 1 µs after process 0 had written 1")
+                        "VIOLATED: 1 of 1 acknowledged write may be lost; data loss or stale read of x: process 1 still read absent, 1 µs after process 0 had written 1")
                 .contains("(decided by distinct: no value is written twice)\n\nEvidence 1")
                 .contains("read x → absent  ok  #1")
                 .contains("The longest legal order has 1 of these 2 operations")
@@ -131,7 +131,8 @@ final class CheckCommandTest {
                                         .matches("stale.jsonl +2  violated +distinct +\\d+"),
                         sentence ->
                                 assertThat(sentence)
-                                        .startsWith("stale.jsonl: violated: stale read of x"),
+                                        .startsWith(
+                                                "stale.jsonl: violated: 1 of 1 acknowledged write may be lost; data loss or stale read of x"),
                         summary ->
                                 assertThat(summary).isEqualTo("1 valid, 1 violated, 0 undecided"));
         assertThat(err.toString()).isEmpty();
@@ -344,8 +345,11 @@ final class CheckCommandTest {
         assertThat(check("@b/one.jsonl", "--model", "register", "--html", "@page.html"))
                 .isEqualTo(1);
         assertThat(out.toString())
-                .contains("report: " + folder + "/page.html\nVIOLATED: stale read of x: ")
-                .endsWith(" had written 1\n");
+                .contains(
+                        "report: "
+                                + folder
+                                + "/page.html\nVIOLATED: 1 of 1 acknowledged write may be lost; data loss or stale read of x: ")
+                .endsWith(" whether that change survived\n");
         assertThat(folder.resolve("page.html"))
                 .content()
                 .contains("<title>violated: " + folder + "/b/one.jsonl");
@@ -433,7 +437,9 @@ final class CheckCommandTest {
         String level = "--consistency=serializable";
 
         assertThat(check("@lost.edn", "--model", "list-append", level)).isEqualTo(1);
-        assertThat(out.toString()).startsWith("VIOLATED: lost commit: T0 appended 5 to key 9");
+        assertThat(out.toString())
+                .startsWith(
+                        "VIOLATED: lost 1 of 1 acknowledged commit; lost commit: T0 appended 5 to key 9");
         assertThat(check("@lost.edn", "--model", "list-append", level, "--may-lose-commits"))
                 .isZero();
         assertThat(out.toString())

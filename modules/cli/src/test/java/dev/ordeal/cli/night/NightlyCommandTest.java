@@ -22,10 +22,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("nightly")
 final class NightlyCommandTest {
-    /// Options with a bug that shows only as a stale read. With more clients, several may read the same old value in a row, which is
-    /// reported as a lost write, with another id.
+    /// Options with a bug that shows only as a stale read.
     private static final String STALE_READS =
-            ", rate: 2000, keys: 1, clients: 4, bug: backup-reads";
+            ", rate: 2000, keys: 1, clients: 4, bug: briefly-empty";
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -109,7 +108,7 @@ final class NightlyCommandTest {
         Path suite =
                 Files.writeString(
                         folder.resolve("suite.yaml"),
-                        "campaigns: {nodes: {run: register, system: primary-backup, cluster: sim, time: 2s, runs: 1, rate: 2000, keys: 1, bug: backup-reads}}");
+                        "campaigns: {nodes: {run: register, system: primary-backup, cluster: sim, time: 2s, runs: 1, rate: 2000, keys: 1, bug: briefly-empty}}");
         String night =
                 "nightly %s --date 2026-03-01 --revision r --shard %s/2 --results %s/shard-%2$s";
         String[] merge = {"merge", folder.toString(), "--results", folder + "/all"};

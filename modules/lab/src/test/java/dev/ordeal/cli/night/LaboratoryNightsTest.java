@@ -131,10 +131,7 @@ final class LaboratoryNightsTest {
 
         Seen seen = summary("2026-03-01").signatures().getFirst();
         Sightings.Smallest smallest = seen.smallestIn(Signatures.read(folder));
-        assertThat(seen.title())
-                .isIn(
-                        "commit: an acknowledged write was lost",
-                        "linearizable register: lost write");
+        assertThat(seen.title()).startsWith("commit: an acknowledged write was lost");
         assertThat(seen.details()).hasFieldOrPropertyWithValue("report", smallest.report());
         assertThat(smallest.report()).contains("-shrunk-");
         assertThat(folder.resolve(smallest.report()).resolveSibling("verdict.json"))

@@ -45,6 +45,10 @@ final class HeadlineAudit {
                                 && evidence.stream()
                                         .allMatch(call ->
                                                 shows(part[2], call.response().path("error"))));
+        headlines.add(
+                "<text>; the record cannot tell whether that change survived",
+                part -> isTrue(part[1]));
+        headlines.add("wrong final state: <text>", part -> isTrue(part[1]));
         headlines.add("[^:\"]+: <text> \\(at <time>\\)", part -> wasObserved(part[1], part[2]));
         headlines.add(
                 "[a-z ]+ of ((?:k|round )[^:]+): <text>(?: \\(and \\d+ more keys?\\))?",
@@ -155,6 +159,15 @@ final class HeadlineAudit {
                                                         && call.invoked()
                                                                 < evidence.getLast().returned()));
         anomalies.add(
+                "<who> wrote <text>, which nobody ever read: <time> later <who> still replaced <text> with <text>",
+                part ->
+                        follows(
+                                        wrote(part[1], part[2]),
+                                        part[3],
+                                        found(part[4], part[5]).and(wrote(part[4], part[6])))
+                                && ofKey().noneMatch(call ->
+                                        call.is("read") && shows(part[2], call.found())));
+        anomalies.add(
                 "<who> replaced <text> with <text>, and <who> replaced the same \\2 with <text>",
                 part ->
                         inEvidence(found(part[1], part[2]).and(wrote(part[1], part[3])))
@@ -191,7 +204,7 @@ final class HeadlineAudit {
                                                         && call.isBy(part[4])
                                                         && call.hasFailed()));
         anomalies.add(
-                "<who> (?:read|answered) <text>, which nobody wrote",
+                "<who> (?:read|answered) <text>(?: \\(#\\w+\\))?, which nobody wrote",
                 part ->
                         inEvidence(
                                 found(part[1], part[2])

@@ -62,7 +62,11 @@ final class ScreenAudit {
                         .toList();
         moment = moment(headline);
 
-        lines.add("VIOLATED: <text>", part -> new HeadlineAudit(run, operations).isTrue(part[1]));
+        lines.add(
+                "VIOLATED: <text>",
+                part ->
+                        new HeadlineAudit(run, operations)
+                                .isTrue(new AmountAudit(run, finding).removeTrueAmounts(part[1])));
         lines.add(
                 "Also violated: <text>",
                 part -> Stream.of(part[1].split("; ", -1)).allMatch(this::isViolated));

@@ -34,11 +34,6 @@ public record Signature(
     /// Stands in place of a class of fault if shrinking ended before that was known.
     public static final String NOT_SHRUNK = "not shrunk";
 
-    /// Two kinds that a history alone cannot always tell apart.
-    public static final String STALE_READ = "stale read";
-
-    public static final String LOST_WRITE = "lost write";
-
     private static final String VICTIM = "of ";
     private static final int ID_LENGTH = 10;
 
@@ -116,17 +111,6 @@ public record Signature(
         return titleWithoutFaults()
                 + needs().map(", "::concat).orElse("")
                 + (victims().isEmpty() ? "" : " " + VICTIM + String.join(" and ", victims()));
-    }
-
-    /// The title for a finding with this sentence. Its record may have shown that a stale read is a lost write, or the reverse. Verdicts
-    /// and journals store that only in the sentence.
-    public String titleFor(String sentence) {
-        String other = kind.equals(STALE_READ) ? LOST_WRITE : STALE_READ;
-        boolean isRenamed =
-                List.of(STALE_READ, LOST_WRITE).contains(kind)
-                        && sentence.contains(other)
-                        && !sentence.contains(kind);
-        return isRenamed ? new Signature(system, check, other, rule, shape).title() : title();
     }
 
     /// For a run that may not have been shrunk. Its id has the harshest fault of its plan, but nothing has tested whether that fault matters.

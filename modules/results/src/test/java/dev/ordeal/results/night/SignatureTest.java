@@ -10,11 +10,8 @@ final class SignatureTest {
             Signature.of("store", "register", "stale read", "needs a crash", List.of("db"));
 
     @Test
-    void aTitleNamesTheAnomalyAsTheSentenceOfItsFindingDoes() {
-        assertThat(signature.titleFor("lost write of k1: n2 read absent"))
-                .isEqualTo("store: register: lost write, needs a crash of db");
-        assertThat(signature.titleFor("stale read of k1: n2 read absent"))
-                .isEqualTo(signature.title());
+    void aTitleHasTheSystemTheAnomalyAndTheFault() {
+        assertThat(signature.title()).isEqualTo("store: register: stale read, needs a crash of db");
     }
 
     @Test

@@ -146,6 +146,6 @@ public record Discovery(
 
     /// Its id and title.
     public String label() {
-        return signature == null ? cause : signature.id() + " " + signature.titleFor(sentence);
+        return signature == null ? cause : signature.id() + " " + signature.title();
     }
 }

@@ -275,7 +275,7 @@ final class SearchPageWriter {
                         : linkTo(new RunDirectory(Path.of(found.run())));
         return new SearchPage.Bug(
                 id,
-                signature == null ? found.cause() : signature.titleFor(found.sentence()),
+                signature == null ? found.cause() : signature.title(),
                 found.sentence(),
                 found.index(),
                 isKnown,

@@ -212,7 +212,7 @@ public final class Retest {
             BugId bug =
                     regression
                             .expectedIn(judgement)
-                            .or(() -> BugId.first(other.run.plan(), judgement))
+                            .or(() -> BugId.worst(other.run.plan(), judgement))
                             .orElseThrow();
             tally.addViolation(bug, confirm(other, bug).orElse(null));
         }

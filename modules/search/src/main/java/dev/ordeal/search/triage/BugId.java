@@ -4,6 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.Severity;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.search.triage.migration.BugIdMigration;
@@ -11,9 +12,10 @@ import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import java.io.Serializable;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -60,54 +62,98 @@ public record BugId(
         return violated.stream().flatMap(finding -> in(plan, finding)).findFirst();
     }
 
-    /// The bug that the headline of the verdict names. It differs from [#first] only if an internal check is violated.
+    /// The bug that the headline of the verdict names.
     public static Optional<BugId> ofHeadline(Scenario plan, Judgement judgement) {
-        return judgement.violated().stream().flatMap(finding -> in(plan, finding)).findFirst();
+        return judgement.violated().stream()
+                .findFirst()
+                .flatMap(finding ->
+                        plan.roleOf(finding.check()).isIndependent()
+                                ? in(plan, finding).findFirst()
+                                : in(plan, finding).min(Comparator.comparing(BugId::severity)));
     }
 
-    /// The bugs of a run that may be independent, so that a known one hides no other: each crash, each failed test, each finding of a user's
-    /// check, the first anomaly in the history, and a lack of progress. Further anomalies are usually consequences, and so is a lack of
-    /// progress after a node has ended, and everything after a mistake that was seen inside a node.
+    /// The bug with the worst damage among [#allIn].
+    public static Optional<BugId> worst(Scenario plan, Judgement judgement) {
+        return allIn(plan, judgement).stream()
+                .filter(bug -> bug.severity().harmsData())
+                .min(Comparator.comparing(BugId::severity))
+                .or(() -> first(plan, judgement));
+    }
+
+    /// The bugs of a run, so that a known one hides no other: each crash, each failed test, each finding of a user's check, each
+    /// [class of damage][Severity] in the history, and a lack of progress unless a node has ended.
+    ///
+    /// A mistake that was seen inside a node explains the wrong answers, crashes and stalls of its run. Worse damage to the data is
+    /// still a bug of its own.
     public static List<BugId> allIn(Scenario plan, Judgement judgement) {
-        List<Finding> violated = judgement.violated();
-        Optional<BugId> internal =
-                CheckRole.INTERNAL_CHECKS.stream()
-                        .flatMap(check ->
-                                violated.stream().filter(finding -> finding.check().equals(check)))
-                        .filter(finding -> plan.roleOf(finding.check()) == CheckRole.INTERNAL)
-                        .flatMap(finding -> in(plan, finding))
-                        .findFirst();
-        if (internal.isPresent()) {
-            return List.of(internal.get());
+        List<BugId> firstOfClasses = listFirstOfEachClass(plan, judgement);
+        List<BugId> bugs =
+                judgement.violated().stream()
+                        .flatMap(finding ->
+                                switch (plan.roleOf(finding.check())) {
+                                    case NODES, TESTS, USER -> in(plan, finding);
+                                    case PROGRESS ->
+                                            in(plan, finding)
+                                                    .limit(judgement.hasEndedNode() ? 0 : 1);
+                                    case INTERNAL, HISTORY, ASSUMPTIONS ->
+                                            in(plan, finding).filter(firstOfClasses::contains);
+                                })
+                        .toList();
+        if (firstOfClasses.isEmpty()
+                || plan.roleOf(firstOfClasses.getFirst().check) != CheckRole.INTERNAL) {
+            return bugs;
         }
-        List<BugId> bugs = new ArrayList<>();
-        boolean hasAnomaly = false;
-        for (Finding finding : violated) {
-            CheckRole role = plan.roleOf(finding.check());
-            boolean isConsequence =
-                    role == CheckRole.PROGRESS
-                            ? judgement.hasEndedNode()
-                            : !role.isIndependent() && hasAnomaly;
-            if (!isConsequence) {
-                in(plan, finding)
-                        .limit(role.isIndependent() ? Long.MAX_VALUE : 1)
-                        .forEach(bugs::add);
-            }
-            hasAnomaly |= role == CheckRole.HISTORY;
-        }
-        return Collections.unmodifiableList(bugs);
+        BugId cause = firstOfClasses.getFirst();
+        Stream<BugId> worse =
+                bugs.stream()
+                        .filter(bug ->
+                                bug.severity().harmsData()
+                                        && bug.severity().isWorseThan(cause.severity()));
+        return Stream.concat(Stream.of(cause), worse).toList();
     }
 
-    /// The bugs of a run that are neither this one nor likely to be its consequences.
+    /// One mistake violates several checks, so the first that has found a class of damage names it. Internal checks come first.
+    private static List<BugId> listFirstOfEachClass(Scenario plan, Judgement judgement) {
+        List<String> order =
+                Stream.concat(CheckRole.INTERNAL_CHECKS.stream(), plan.checks().stream()).toList();
+        Map<Severity, BugId> byClass = new LinkedHashMap<>();
+        judgement.violated().stream()
+                .filter(finding -> !plan.roleOf(finding.check()).isIndependent())
+                .filter(finding -> plan.roleOf(finding.check()) != CheckRole.PROGRESS)
+                .sorted(
+                        Comparator.comparingInt(finding ->
+                                order.contains(finding.check())
+                                        ? order.indexOf(finding.check())
+                                        : order.size()))
+                .flatMap(finding -> in(plan, finding))
+                .forEach(bug -> byClass.putIfAbsent(bug.severity(), bug));
+        return List.copyOf(byClass.values());
+    }
+
+    /// The bugs of a run that are neither this one nor its causes or likely consequences.
     public List<BugId> othersIn(Scenario plan, Judgement judgement) {
         boolean isIndependent = plan.roleOf(check).isIndependent();
         return allIn(plan, judgement).stream()
-                .filter(other -> {
-                    CheckRole role = plan.roleOf(other.check);
-                    return role.isIndependent() || (isIndependent && role != CheckRole.PROGRESS);
-                })
+                .filter(other ->
+                        switch (plan.roleOf(other.check)) {
+                            case NODES, TESTS, USER -> true;
+                            case PROGRESS -> false;
+                            case HISTORY, ASSUMPTIONS ->
+                                    isIndependent || other.severity() != severity();
+                            case INTERNAL ->
+                                    isIndependent || other.severity().isWorseThan(severity());
+                        })
                 .filter(other -> !other.check.equals(check) || !other.symptom.equals(symptom))
                 .toList();
+    }
+
+    /// Whether listing this stored bug accepts the bug that [#findIn] has found for it.
+    public boolean accepts(BugId today) {
+        return BugIdMigration.stillAccepts(check, symptom, today.severity());
+    }
+
+    public Severity severity() {
+        return Severity.of(check, symptom);
     }
 
     private static Stream<BugId> in(Scenario plan, Finding finding) {
@@ -133,13 +179,15 @@ public record BugId(
         return symptomsIn(judgement).anyMatch(symptom::equals);
     }
 
-    /// Returns this bug if a run has its symptom. If a secret in the stored symptom is masked, the result has the symptom of the run.
+    /// Returns this bug if a run has its symptom. If the stored symptom has since been renamed, or a secret in it is masked, the result has
+    /// the symptom of the run.
     public Optional<BugId> findIn(Judgement judgement) {
         return isIn(judgement)
                 ? Optional.of(this)
                 : symptomsIn(judgement)
                         .filter(this::isMaskedFormOf)
                         .findFirst()
+                        .or(() -> BugIdMigration.findNewSymptom(this, judgement))
                         .map(this::withSymptom);
     }
 

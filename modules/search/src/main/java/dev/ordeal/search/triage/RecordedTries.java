@@ -108,7 +108,7 @@ final class RecordedTries implements ChanceShrinker.Tries, AutoCloseable {
 
     private boolean keepIfShown(Scenario plan, RunDirectory directory, JudgedRun judged) {
         if (bug == null) {
-            bug = BugId.first(plan, judged.judgement()).orElse(null);
+            bug = BugId.worst(plan, judged.judgement()).orElse(null);
         }
         Optional<Violation> violation =
                 Optional.ofNullable(bug)

@@ -1,5 +1,6 @@
 package dev.ordeal.search.triage;
 
+import dev.ordeal.checker.Severity;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.search.triage.migration.BugIdMigration;
 import java.util.HashMap;
@@ -41,7 +42,7 @@ public final class SeenBugs {
     private final Map<BugId, Long> tries = new HashMap<>();
     private final Map<BugId, Long> nextTriage = new HashMap<>();
 
-    /// Triages the bugs of each violated check up to the first that is new. Its others will show again.
+    /// Triages the bugs of each violated check and class of damage up to the first that is new. Its others will show again.
     ///
     /// @param seenAgain takes a bug that looks like an earlier one, and is not triaged
     /// @return the greatest novelty among them
@@ -49,9 +50,9 @@ public final class SeenBugs {
             List<BugId> suspects, Examiner examiner, BiConsumer<BugId, Signature> seenAgain)
             throws InterruptedException {
         SortedSet<Novelty> results = new TreeSet<>(Set.of(Novelty.KNOWN));
-        Set<String> checksWithNewBug = new HashSet<>();
+        Set<Map.Entry<String, Severity>> classesWithNewBug = new HashSet<>();
         for (BugId suspect : suspects) {
-            if (checksWithNewBug.contains(suspect.check())) {
+            if (classesWithNewBug.contains(Map.entry(suspect.check(), suspect.severity()))) {
                 continue;
             }
             if (!needsTriage(suspect)) {
@@ -61,7 +62,7 @@ public final class SeenBugs {
             Novelty result = examiner.examine(suspect);
             results.add(result);
             if (result == Novelty.NEW) {
-                checksWithNewBug.add(suspect.check());
+                classesWithNewBug.add(Map.entry(suspect.check(), suspect.severity()));
             }
         }
         return results.getLast();

@@ -276,7 +276,7 @@ public final class Triage {
 
     /// Only shrinks a plan that repeats exactly.
     ///
-    /// @param bug null: the first that the plan shows
+    /// @param bug null: the worst that the plan shows
     /// @return empty if the plan does not show it
     /// @throws CancellationException if the time ended during the first run
     /// @throws ClusterException if the first run failed
@@ -360,7 +360,7 @@ public final class Triage {
             throw new ClusterException(first.cut().reason());
         }
         return Optional.ofNullable(bug)
-                .or(() -> BugId.first(plan, first.judgement()))
+                .or(() -> BugId.worst(plan, first.judgement()))
                 .flatMap(wanted -> Violation.of(wanted, plan, first.judgement()))
                 .map(found -> shrink(plan, found, first, passed, threads, deadline));
     }
@@ -394,7 +394,7 @@ public final class Triage {
 
     /// Shrinks a plan on real nodes, where a violation repeats only by chance, and keeps the record of the smallest run that showed it.
     ///
-    /// @param bug null: the first that a run shows
+    /// @param bug null: the worst that a run shows
     public ByChance shrinkByChance(Scenario plan, @Nullable BugId bug) {
         try (RecordedTries tries =
                 new RecordedTries(results, bug, shrinkingTime, interrupt, listener)) {
@@ -488,12 +488,13 @@ public final class Triage {
         }
     }
 
-    /// The judge has more time to explain a record than a try, and may then give the anomaly another name.
+    /// The judge has more time to explain a record than a try, and may then give the anomaly another name of the same class.
     private static Optional<Violation> shownIn(Judgement ofRecord, Scenario plan, BugId bug) {
         Stream<BugId> renamed =
                 BugId.allIn(plan, ofRecord).stream()
                         .filter(other ->
                                 other.check().equals(bug.check())
+                                        && other.severity() == bug.severity()
                                         && !Symptoms.isOfNodes(bug.check()));
         return Stream.concat(Stream.of(bug), renamed)
                 .flatMap(shown -> Violation.of(shown, plan, ofRecord).stream())

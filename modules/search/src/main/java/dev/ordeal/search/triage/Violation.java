@@ -88,7 +88,7 @@ public record Violation(BugId bug, Scenario plan, Judgement judgement) {
                         Symptoms.evidence(finding()).stream()
                                 .filter(piece -> piece.rule().equals(bug.symptom()))
                                 .findFirst())
-                .map(Evidence::sentence)
+                .map(Evidence::headline)
                 .orElseGet(() -> finding().verdict().sentence());
     }
 

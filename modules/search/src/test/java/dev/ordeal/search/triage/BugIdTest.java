@@ -146,7 +146,7 @@ final class BugIdTest {
     }
 
     @Test
-    void besideAKnownBugOnlyIndependentOnesCount() {
+    void besideAKnownBugCrashesAndOtherClassesOfDamageCount() {
         Judgement judgement =
                 new Judgement(
                         List.of(
@@ -154,8 +154,69 @@ final class BugIdTest {
                                 violated(REGISTER, "lost write", "stale read")));
         BugId crash = BugId.first(plan(), judgement).orElseThrow();
 
-        assertThat(bug("stale read").othersIn(plan(), judgement)).containsExactly(crash);
-        assertThat(crash.othersIn(plan(), judgement)).containsExactly(bug("lost write"));
+        assertThat(bug("stale read").othersIn(plan(), judgement))
+                .containsExactly(crash, bug("lost write"));
+        assertThat(crash.othersIn(plan(), judgement))
+                .containsExactly(bug("lost write"), bug("stale read"));
+    }
+
+    @Test
+    void aMistakeInsideANodeExplainsWrongAnswersButNoLoss() {
+        Judgement judgement =
+                new Judgement(
+                        List.of(
+                                violated(REGISTER, "lost write", "stale read"),
+                                violated("invariants", "reads wait for a quorum")));
+
+        assertThat(BugId.allIn(plan(), judgement))
+                .map(BugId::symptom)
+                .containsExactly("reads wait for a quorum", "lost write");
+        assertThat(BugId.worst(plan(), judgement)).contains(bug("lost write"));
+    }
+
+    private Judgement renamed(String former, String kind, Evidence... others) {
+        List<Evidence> pieces = new ArrayList<>(List.of(others));
+        pieces.add(new Evidence(kind, kind, List.of()).formerly(former));
+        return new Judgement(
+                List.of(new Finding(REGISTER, new Verdict.Violated(kind, pieces), Map.of())));
+    }
+
+    private List<String> listAccepted(String listed, Judgement judgement) {
+        KnownBugs known = new KnownBugs(List.of(bug(listed).id()));
+        return BugId.allIn(plan(), judgement).stream()
+                .filter(bug -> known.match(new Violation(bug, plan(), judgement)).isPresent())
+                .map(BugId::symptom)
+                .toList();
+    }
+
+    @Test
+    void aStoredIdAcceptsItsRenamedBugAndNoOtherDamage() {
+        Evidence loss = new Evidence("lost write", "on another key", List.of());
+        Evidence stale = new Evidence("stale read", "on another key", List.of());
+
+        assertThat(listAccepted("lost write", renamed("lost write", "stale read")))
+                .containsExactly("stale read");
+        assertThat(listAccepted("lost write", renamed("lost write", "stale read", loss)))
+                .containsExactly("lost write");
+        assertThat(
+                        listAccepted(
+                                "impossible count",
+                                renamed("impossible count", "stale read", loss)))
+                .containsExactly("stale read");
+        assertThat(
+                        listAccepted(
+                                "impossible count",
+                                renamed("impossible count", "lost write", stale)))
+                .containsExactly("lost write");
+    }
+
+    @Test
+    void aKnownStaleReadAcceptsNoPossibleLossButItsRetestStillFindsIt() {
+        Judgement judgement = renamed("stale read", "data loss or stale read");
+
+        assertThat(listAccepted("stale read", judgement)).isEmpty();
+        assertThat(bug("stale read").isIn(judgement)).as("for shrinking").isFalse();
+        assertThat(bug("stale read").findIn(judgement)).contains(bug("data loss or stale read"));
     }
 
     @Test
@@ -173,7 +234,7 @@ final class BugIdTest {
 
         assertThat(BugId.allIn(plan(), judgement))
                 .map(BugId::symptom)
-                .containsExactly("panic: page N", "assertion failed", "lost write");
+                .containsExactly("panic: page N", "assertion failed", "lost write", "stale read");
     }
 
     @Test

@@ -150,11 +150,15 @@ final class SettlingReadsTest {
         }
     }
 
+    /// A write that is overwritten before a lagging node shows it has an unknown fate.
     @Test
     void lagIsNotCalledALossWhereReadsMustBeLinearizable() {
         assertThat(run(plan("", 6), store -> store.lags.put(FOLLOWER, 3 * SECOND)).kinds())
-                .containsOnly("stale read");
-        assertThat(run(plan("", 6), allLagging(SECOND)).kinds()).containsOnly("stale read");
+                .contains("stale read")
+                .isSubsetOf("stale read", "data loss or stale read");
+        assertThat(run(plan("", 6), allLagging(SECOND)).kinds())
+                .contains("stale read")
+                .isSubsetOf("stale read", "data loss or stale read");
     }
 
     @Test

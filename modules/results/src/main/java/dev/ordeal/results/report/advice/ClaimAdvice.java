@@ -1,9 +1,9 @@
 package dev.ordeal.results.report.advice;
 
+import dev.ordeal.checker.Damage;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
-import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.report.findings.Findings;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +24,7 @@ public final class ClaimAdvice {
         return judgement.violated().stream()
                 .filter(finding -> finding.check().equals(CHECK_BY_WORKLOAD.get(workload)))
                 .flatMap(finding -> Findings.evidence(finding).stream())
-                .filter(piece -> piece.kind().equals(Signature.STALE_READ))
+                .filter(piece -> piece.kind().equals(Damage.STALE_READ))
                 .filter(piece ->
                         piece.operations().stream()
                                 .allMatch(i -> history.lastNanos(i) < firstFaultNanos))

@@ -94,6 +94,15 @@ public final class AnomalyMeanings {
                             "lost write",
                             "a write was acknowledged, but later operations behave as if it had not happened"),
                     Map.entry(
+                            "data loss or stale read",
+                            "a read missed an acknowledged write, and nothing later shows whether that write was still there, for example because the key was overwritten"),
+                    Map.entry(
+                            "wrong final state",
+                            "the reads at the end of the run fit no order of the changes, so the damage lasts"),
+                    Map.entry(
+                            "count too high",
+                            "a counter had a value that its increments cannot reach"),
+                    Map.entry(
                             "stale read",
                             "a read returned an older state, although a newer one had been acknowledged or seen before the read began"),
                     Map.entry(

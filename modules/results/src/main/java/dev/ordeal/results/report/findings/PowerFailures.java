@@ -53,12 +53,6 @@ public record PowerFailures(RunData run) {
                 : " That undid changes that no fsync had covered: " + cut(losses, MAX_TEXT) + ".";
     }
 
-    /// Whether the node that answered an operation lost unsynced data between then and another time.
-    boolean hitAfter(Operation operation, long untilNanos) {
-        return between(operation.returnedNanos(), untilNanos)
-                .anyMatch(line -> line.node().equals(operation.node()));
-    }
-
     /// Finds an acknowledged change during which a node wrote to a file that it did not sync before its power failed.
     public Optional<String> unsyncedWrite(ChosenViolation violation) {
         return violation.withWriters().stream()

@@ -181,7 +181,7 @@ final class CauseTest {
                 Files.writeString(
                         folder.resolve("nodes/n1/disk.jsonl"),
                         "{\"at\":15000000,\"call\":\"write\",\"file\":\"wal\"}\n");
-        assertThat(brief("stale read", 0, 1))
+        assertThat(brief("lost write", 0, 1))
                 .startsWith("VIOLATED: lost write")
                 .contains(
                         "n1 acknowledged #0 (write k = 7), and lost power 10.0 ms later, before any fsync of wal",
@@ -205,7 +205,7 @@ final class CauseTest {
         write(10, 20, "n2", 7);
         read(40, 50, "n1", null);
         message(45, "n1", 1, "ordeal", 9, "absent");
-        assertThat(brief("lost write", 0, 1))
+        assertThat(brief("stale read", 0, 1))
                 .startsWith("VIOLATED: stale read")
                 .contains(
                         "n1 answered #1 (read k → absent) on its own",

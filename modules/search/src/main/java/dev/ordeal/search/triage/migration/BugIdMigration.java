@@ -1,7 +1,10 @@
 package dev.ordeal.search.triage.migration;
 
+import dev.ordeal.checker.Damage;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.Severity;
 import dev.ordeal.checker.data.LinearizableCheck;
 import dev.ordeal.checker.diagnosis.Diagnosis;
 import dev.ordeal.checker.nodes.NodeFailures;
@@ -14,6 +17,7 @@ import dev.ordeal.search.triage.Violation;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -23,6 +27,13 @@ import java.util.stream.Stream;
 /// **A change to how a symptom is named adds its alias to [#findRenamedSymptoms].** `known`, nights, resumed searches and regression
 /// files all get it from there. `ReleasedBugIdsTest` fails until it is added.
 public final class BugIdMigration {
+    /// Symptoms that said nothing about the damage, and that the anomalies which replace them no longer get.
+    private static final Set<String> NAMES_WITHOUT_CLASS =
+            Set.of("", Diagnosis.NO_ORDER, "impossible count");
+
+    private static final Set<String> NAMES_OF_FATES =
+            Set.of(Damage.LOST_ELEMENT, Damage.STALE_READ);
+
     private final SignaturesWithShapes withShapes = new SignaturesWithShapes();
 
     /// Finds the symptoms that earlier releases named for this evidence, in ids whose other parts were today's.
@@ -43,9 +54,68 @@ public final class BugIdMigration {
     private static Stream<String> findUnnamedAnomaly(Finding finding, Evidence evidence) {
         boolean isOfStepFunction =
                 LinearizableCheck.isName(finding.check())
+                        && wasFirst(finding, evidence)
                         && evidence.sentence()
                                 .matches("([^:]* is |\".*?\" is )?not linearizable: .*");
         return isOfStepFunction ? Stream.of(Diagnosis.NO_ORDER) : Stream.empty();
+    }
+
+    /// Whether this was the first piece of its finding up to 0.7.0, when no other anomaly of a history got an id.
+    private static boolean wasFirst(Finding finding, Evidence evidence) {
+        List<Evidence> pieces = Symptoms.evidence(finding);
+        return pieces.stream()
+                .filter(piece -> !piece.formerKind().isEmpty())
+                .findFirst()
+                .orElse(pieces.getFirst())
+                .equals(evidence);
+    }
+
+    /// Finds today's symptom of the anomaly to which releases up to 0.7.0 gave that of a stored bug. They named it after a few
+    /// operations, so it may now be of any class.
+    public static Optional<String> findNewSymptom(BugId stored, Judgement judgement) {
+        String check = stored.check();
+        return judgement.violated().stream()
+                .filter(finding -> finding.check().equals(check))
+                .flatMap(finding -> Symptoms.evidence(finding).stream())
+                .filter(piece -> !piece.formerKind().isEmpty())
+                .filter(piece ->
+                        Symptoms.ofKind(check, piece.formerKind()).equals(stored.symptom()))
+                .map(piece -> Symptoms.ofKind(check, piece.kind()))
+                .findFirst();
+    }
+
+    /// Whether listing a bug by an earlier name still accepts it. A name of a milder class must not accept damaged data, because
+    /// today's bugs of that class have the same id.
+    public static boolean stillAccepts(String check, String formerSymptom, Severity today) {
+        return !today.harmsData()
+                || !today.isWorseThan(Severity.of(check, formerSymptom))
+                || NAMES_WITHOUT_CLASS.contains(formerSymptom);
+    }
+
+    /// Whether earlier releases gave this violation an id, and did not count it as a part of another.
+    private static boolean hadOwnId(Violation found) {
+        if (found.plan().roleOf(found.bug().check()).isIndependent()) {
+            return true;
+        }
+        List<String> rules = Symptoms.rules(found.finding());
+        return found.evidence().isPresent()
+                ? found.allEvidence().anyMatch(piece -> wasFirst(found.finding(), piece))
+                : rules.isEmpty() || rules.getFirst().equals(found.bug().symptom());
+    }
+
+    /// Finds the alias of an anomaly that has been renamed since 0.7.0, unless its old name now belongs to other damage of its run.
+    private static Stream<String> findFormerKind(Violation found) {
+        String check = found.bug().check();
+        return found.allEvidence()
+                .map(Evidence::formerKind)
+                .filter(kind -> !kind.isEmpty())
+                .map(kind -> Symptoms.ofKind(check, kind))
+                .filter(former -> !found.bug().withSymptom(former).isIn(found.judgement()));
+    }
+
+    private static boolean accepts(String formerSymptom, Violation found) {
+        return found.plan().roleOf(found.bug().check()).isIndependent()
+                || stillAccepts(found.bug().check(), formerSymptom, found.bug().severity());
     }
 
     /// Finds all symptoms that earlier releases named for this evidence. Up to `d66cbbef` they knew no sites, and used its kind, which
@@ -72,19 +142,24 @@ public final class BugIdMigration {
                                 piece.site() == null
                                         ? findRenamedSymptoms(finding, piece)
                                         : findOldSymptoms(finding, piece));
-        return Symptoms.isOfNodes(finding.check())
-                ? ofEvidence
-                : Stream.concat(ofEvidence, Symptoms.rules(finding).stream());
+        // Some rules have the names of classes of damage, which only the evidence may assign.
+        Stream<String> rules =
+                Symptoms.rules(finding).stream().filter(rule -> !NAMES_OF_FATES.contains(rule));
+        return Symptoms.isOfNodes(finding.check()) ? ofEvidence : Stream.concat(ofEvidence, rules);
     }
 
     /// Finds the aliases of a violation that have a class of fault, as all ids since 0.2.0 do.
     public static Stream<BugId> findAliases(Violation found) {
         Stream<BugId> renamed =
-                found.allEvidence()
-                        .flatMap(evidence -> findRenamedSymptoms(found.finding(), evidence))
+                Stream.concat(
+                                found.allEvidence()
+                                        .flatMap(evidence ->
+                                                findRenamedSymptoms(found.finding(), evidence)),
+                                findFormerKind(found))
                         .flatMap(symptom ->
                                 found.possibleBugs().stream().map(bug -> bug.withSymptom(symptom)));
-        return Stream.concat(findIdsWithoutSites(found), renamed);
+        return Stream.concat(findIdsWithoutSites(found), renamed)
+                .filter(alias -> hadOwnId(found) && accepts(alias.symptom(), found));
     }
 
     /// Releases up to `d66cbbef` had neither sites nor victims, and told a delay from a crash everywhere. One site may have several
@@ -132,6 +207,11 @@ public final class BugIdMigration {
 
     /// Finds the signatures of all aliases of a violation, the most specific first.
     public Stream<Signature> findSignatures(Violation found) {
-        return Stream.concat(findAliases(found).map(BugId::toSignature), withShapes.findAll(found));
+        Stream<Signature> oldest =
+                withShapes
+                        .findAll(found)
+                        .filter(stored ->
+                                hadOwnId(found) && accepts(upgrade(stored).kind(), found));
+        return Stream.concat(findAliases(found).map(BugId::toSignature), oldest);
     }
 }
