@@ -9,16 +9,24 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Writes our own history format during a run: one JSON object in each line. Each line goes to the operating system at once, so a
 /// killed run loses at most the end of its last line.
 public final class HistoryWriter implements HistoryLog, AutoCloseable {
+    /// The field with the number of a line's operation, as reports print it: `#12`.
+    static final String NUMBER_FIELD = "ref";
+
     private static final int USUAL_LINE_LENGTH = 160;
 
     private final OutputStream out;
     private long index;
+    private long operations;
+
+    /// The number of the open operation of each process.
+    private final Map<Object, Long> numberByProcess = new HashMap<>();
 
     /// For the next line.
     private Responses responses = Responses.NONE;
@@ -178,6 +186,16 @@ public final class HistoryWriter implements HistoryLog, AutoCloseable {
             }
             for (Map.Entry<String, Object> field : ofLine.fields().entrySet()) {
                 appendField(line, field.getKey(), field.getValue());
+            }
+            if (type.equals("invoke")) {
+                numberByProcess.put(process, operations++);
+            }
+            Long number =
+                    type.equals("invoke")
+                            ? numberByProcess.get(process)
+                            : numberByProcess.remove(process);
+            if (number != null) {
+                appendField(line, NUMBER_FIELD, "#" + number);
             }
             out.write(line.append("}\n").toString().getBytes(StandardCharsets.UTF_8));
             out.flush();

@@ -164,11 +164,18 @@ final class JsonlReader {
             default -> {
                 if (time) {
                     line.time = time();
-                } else {
+                } else if (!isNumberOfOperation(field)) {
                     line.other(field, JsonObjects.value(json));
                 }
             }
         }
+    }
+
+    /// Whether this is the number that [HistoryWriter] adds for people. Operations are numbered by their order.
+    private boolean isNumberOfOperation(String field) throws IOException {
+        return field.equals(HistoryWriter.NUMBER_FIELD)
+                && json.hasToken(JsonToken.VALUE_STRING)
+                && json.getText().startsWith("#");
     }
 
     private void process(Line line) throws IOException {

@@ -69,6 +69,14 @@ public interface Cluster extends AutoCloseable {
     /// Shortens the deadlines of all calls to the outside to seconds, because the user is waiting for the end. Any thread may call it.
     default void hurry() {}
 
+    /// Says how the nodes were started. It also works after the cluster is closed.
+    default ClusterSetup describeSetup() {
+        return ClusterSetup.NONE;
+    }
+
+    /// Tells a cluster that the record [keeps only small data][KeptData], so that it need not fetch more.
+    default void limitKeptData() {}
+
     /// Lines to append to the message if the started nodes do not answer, each after [ClusterException#DETAIL].
     default String explainStart() {
         return "";

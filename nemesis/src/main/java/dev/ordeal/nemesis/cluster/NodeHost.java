@@ -199,6 +199,14 @@ public interface NodeHost extends Shells, AutoCloseable {
     /// See [Cluster#hurry].
     default void hurry() {}
 
+    /// See [Cluster#describeSetup].
+    default ClusterSetup describeSetup() {
+        return ClusterSetup.NONE;
+    }
+
+    /// See [Cluster#limitKeptData].
+    default void limitKeptData() {}
+
     /// Brings `node.log` up to date, if the node does not write it itself. Unless `all` lines are needed, it may be seconds old.
     default void fetchLog(NodeId node, boolean all) {}
 

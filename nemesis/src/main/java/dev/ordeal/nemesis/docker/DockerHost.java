@@ -161,6 +161,10 @@ final class DockerHost extends PublishedHost<String> {
         engine = docker;
         try {
             spec.systems().forEach(version -> images.put(version, buildOrPull(version, docker)));
+            versions.put(
+                    "the kernel of the Docker engine",
+                    String.valueOf(docker.versionCmd().exec().getKernelVersion()));
+            versions.put("the image", imageOf(spec.system()).describe(docker));
         } catch (DockerException e) {
             throw failEngine("provide the nodes' image", e);
         }

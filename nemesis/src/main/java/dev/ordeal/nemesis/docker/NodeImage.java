@@ -86,6 +86,11 @@ record NodeImage(String name) {
         }
     }
 
+    /// Returns its name with the id that it has on the engine, which tells two builds of one tag apart.
+    String describe(DockerClient docker) {
+        return name + inspect(docker, name).map(image -> " (" + image.getId() + ")").orElse("");
+    }
+
     /// Whether its programs run as another user than root.
     boolean hasOwnUser(DockerClient docker) {
         return inspect(docker, name)

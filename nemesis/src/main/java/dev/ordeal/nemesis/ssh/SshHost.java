@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Deadline;
 import dev.ordeal.nemesis.cluster.Incidents;
+import dev.ordeal.nemesis.cluster.KeptData;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.OptionalLibraries;
 import dev.ordeal.nemesis.cluster.live.PublishedHost;
@@ -47,6 +48,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -90,6 +92,7 @@ final class SshHost extends PublishedHost<RemoteProgram> {
     private volatile List<Installation> installations = List.of();
     private volatile boolean runsInImage;
     private volatile boolean isHurried;
+    private volatile boolean limitsData;
     private volatile boolean closed;
     private @Nullable Site clientSite;
 
@@ -136,6 +139,18 @@ final class SshHost extends PublishedHost<RemoteProgram> {
     }
 
     @Override
+    public void limitKeptData() {
+        limitsData = true;
+    }
+
+    @Override
+    protected Set<String> listInheritedVariables() {
+        return installations.stream()
+                .flatMap(installation -> installation.inheritedVariables().keySet().stream())
+                .collect(Collectors.toSet());
+    }
+
+    @Override
     public boolean runsLocalPrograms() {
         return false;
     }
@@ -171,6 +186,13 @@ final class SshHost extends PublishedHost<RemoteProgram> {
                     .add(spec.system().launch(inside(node)));
         }
         runsInImage = Installation.installAll(launches, spec);
+        Hosts.runInParallel(
+                List.copyOf(launches.entrySet()),
+                entry ->
+                        versions.putAll(
+                                HostVersions.read(
+                                        entry.getKey().host,
+                                        runsInImage ? List.of() : entry.getValue())));
         writeHostsFiles();
         watch.start();
     }
@@ -617,13 +639,27 @@ final class SshHost extends PublishedHost<RemoteProgram> {
                 throw new Deadline.Exceeded(describeLag(node));
             }
             if (!isHurried) {
-                site.files.download("");
+                downloadData(node, site);
             }
         } catch (IOException | ClusterException e) {
             spec.notes()
                     .accept(
                             "warning: could not fetch the files of %s: %s"
                                     .formatted(node, e.getMessage()));
+        }
+    }
+
+    /// Downloads the rest of a node's directory, unless the record would drop its data.
+    private void downloadData(NodeId node, Site site) throws IOException {
+        long bytes =
+                limitsData
+                        ? new RemoteData(site.machine.host, site.directory)
+                                .listLengths().values().stream().reduce(0L, Long::sum)
+                        : 0;
+        if (bytes > KeptData.MAX_BYTES) {
+            KeptData.markAsDropped(directory(node), bytes);
+        } else {
+            site.files.download("");
         }
     }
 }

@@ -2,12 +2,18 @@ package dev.ordeal.nemesis.system;
 
 import dev.ordeal.checker.io.SecretSink;
 import java.time.LocalDate;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /// Where and on which date a system asks to be run, and what its output must not show.
 public interface RunPreferences {
+    /// The command of its client program, with its placeholders, for the record; empty if the client is no program.
+    default List<String> clientCommand() {
+        return List.of();
+    }
+
     static RunPreferences of(TestedSystem system) {
         return system instanceof RunPreferences preferences ? preferences : new RunPreferences() {};
     }

@@ -3,11 +3,13 @@ package dev.ordeal.nemesis.virtual;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.ClusterSetup;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.MessageControl;
 import dev.ordeal.nemesis.cluster.NodeDisks;
 import dev.ordeal.nemesis.cluster.TcpControl;
+import dev.ordeal.nemesis.cluster.ToolLog;
 import dev.ordeal.nemesis.cluster.live.PublishedHost;
 import dev.ordeal.nemesis.cluster.logs.Assertions;
 import dev.ordeal.nemesis.fault.Control;
@@ -389,5 +391,21 @@ abstract class VirtualHost extends PublishedHost<Program> {
                     traffic.writeRequests(file.resolveSibling(REQUESTS));
                     return file;
                 });
+    }
+
+    /// The nodes run in another process, so this is how they start at first. The record's inputs have the inherited variables.
+    @Override
+    public final ClusterSetup describeSetup() {
+        Map<NodeId, List<Launch>> launches = new TreeMap<>();
+        for (NodeId node : spec.ids()) {
+            try {
+                launches.put(node, List.of(spec.systemOf(node).launch(inside(node))));
+            } catch (RuntimeException e) {
+                // A launch may need the output of an earlier node, or belong to the other version.
+                new ToolLog(VirtualHost.class)
+                        .warn("the launch of " + node + " is not recorded", e);
+            }
+        }
+        return new ClusterSetup(launches, Map.of(), Set.of());
     }
 }

@@ -21,6 +21,7 @@ import dev.ordeal.workloads.run.load.ChosenRate;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
+import dev.ordeal.workloads.session.SetupRecorder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -64,6 +65,9 @@ record RealExecutor(Cancellation cancellation) implements Executor {
             long originNanos = loop.nanos();
             session.writeFacts(originNanos);
             Cluster cluster = session.createCluster(loop);
+            if (!session.options().output().keepsAllData()) {
+                cluster.limitKeptData();
+            }
             Cancellation.Registration hurry = cancellation.onCancel(cluster::hurry);
             try (hurry;
                     DiskWatch disk = new DiskWatch(session.directory().path())) {
@@ -73,6 +77,8 @@ record RealExecutor(Cancellation cancellation) implements Executor {
                     closeCluster(cluster, session);
                 }
             }
+            SetupRecorder.write(
+                    session.directory(), session.plan().spec(), cluster.describeSetup());
             RecordDigests.write(session.directory());
             return new UpgradeControls(session, cancellation)
                     .addTo(new SessionJudge(session, cancellation).judge());

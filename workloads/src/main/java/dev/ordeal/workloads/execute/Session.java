@@ -26,6 +26,7 @@ import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
 import dev.ordeal.workloads.session.OldSystems;
+import dev.ordeal.workloads.session.ProjectCopy;
 import dev.ordeal.workloads.session.RunOrigin;
 import dev.ordeal.workloads.session.SystemSecrets;
 import dev.ordeal.workloads.session.UserChecks;
@@ -143,6 +144,7 @@ public final class Session {
     JudgedRun recordOrCleanUp(Supplier<JudgedRun> recording) {
         try {
             JudgedRun judged = recording.get();
+            completeRecord(judged);
             addToSite();
             return judged;
         } catch (RuntimeException | OutOfMemoryError e) {
@@ -153,6 +155,18 @@ public final class Session {
                 directory.delete();
             }
             throw e;
+        }
+    }
+
+    /// Adds the project's files to the record of a violation, and drops the data of nodes that is too large.
+    private void completeRecord(JudgedRun judged) {
+        boolean isViolated = !judged.judgement().violated().isEmpty();
+        if (isViolated) {
+            RunOrigin.descriptionOf(scenario.spec())
+                    .ifPresent(description -> ProjectCopy.keep(directory, description));
+        }
+        if (!options.output().keepsAllData()) {
+            NodeDataLimit.apply(directory).filter(_ -> isViolated).ifPresent(this::note);
         }
     }
 

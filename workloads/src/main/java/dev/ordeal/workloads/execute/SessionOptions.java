@@ -34,7 +34,8 @@ public record SessionOptions(Purpose purpose, Setup setup, Output output, Listen
                     new Output(
                             directory -> Program.command("replay", directory.plan()),
                             /* writesReports= */ true,
-                            /* updatesSite= */ true),
+                            /* updatesSite= */ true,
+                            /* keepsAllData= */ false),
                     new Listeners(note -> {}, line -> {}, (time, runner) -> () -> {}));
 
     /// What the run is for.
@@ -66,7 +67,8 @@ public record SessionOptions(Purpose purpose, Setup setup, Output output, Listen
     public record Output(
             Function<RunDirectory, String> repeatCommand,
             boolean writesReports,
-            boolean updatesSite) {}
+            boolean updatesSite,
+            boolean keepsAllData) {}
 
     /// Who hears of the run while it lasts. They may be called on any thread.
     ///
@@ -159,17 +161,26 @@ public record SessionOptions(Purpose purpose, Setup setup, Output output, Listen
 
     /// The same for a command line that depends on the directory of the run.
     public SessionOptions repeatedBy(Function<RunDirectory, String> command) {
-        return with(new Output(command, output.writesReports, output.updatesSite));
+        return with(
+                new Output(command, output.writesReports, output.updatesSite, output.keepsAllData));
     }
 
     /// Leaves the site of all runs to the caller. Updating it takes longer with each run, so a caller with many runs does it less often.
     public SessionOptions unlisted() {
-        return with(new Output(output.repeatCommand, output.writesReports, false));
+        return with(
+                new Output(output.repeatCommand, output.writesReports, false, output.keepsAllData));
     }
 
     /// For a record of which only copies are reported. A report of a large application can take a minute.
     public SessionOptions withoutReports() {
-        return with(new Output(output.repeatCommand, false, false));
+        return with(new Output(output.repeatCommand, false, false, output.keepsAllData));
+    }
+
+    /// Says whether the record keeps the nodes' data whatever its size.
+    public SessionOptions keepingAllData(boolean keepsAll) {
+        return with(
+                new Output(
+                        output.repeatCommand, output.writesReports, output.updatesSite, keepsAll));
     }
 
     public SessionOptions withNotes(Consumer<String> reader) {

@@ -10,6 +10,7 @@ import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.ClusterSetup;
 import dev.ordeal.nemesis.sim.EndlessWorkException;
 import dev.ordeal.nemesis.sim.SimulatedCluster;
 import dev.ordeal.nemesis.sim.VirtualTime;
@@ -23,6 +24,7 @@ import dev.ordeal.workloads.run.Runner;
 import dev.ordeal.workloads.run.control.RunException;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.RunInputs;
+import dev.ordeal.workloads.session.SetupRecorder;
 import dev.ordeal.workloads.sim.Coverage;
 import dev.ordeal.workloads.sim.Simulation;
 import java.nio.file.Path;
@@ -101,6 +103,7 @@ public record SimulatedExecutor(Cancellation cancellation) implements Executor {
                     runner -> carryOut(session.plan().spec(), runner, time, directory::publish));
         }
         RunInputs.write(directory, session.plan());
+        SetupRecorder.write(directory, session.plan().spec(), ClusterSetup.NONE);
         RecordDigests.write(directory);
         return new SessionJudge(session, new Cancellation()).judge();
     }

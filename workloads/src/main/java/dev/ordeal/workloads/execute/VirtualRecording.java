@@ -16,6 +16,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.Program;
 import dev.ordeal.workloads.session.RunInputs;
+import dev.ordeal.workloads.session.SetupRecorder;
 import dev.ordeal.workloads.session.UserChecks;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -249,6 +250,9 @@ final class VirtualRecording {
 
     private JudgedRun judge() {
         CleanStartRun.discardEarlier(directory);
+        try (Cluster neverStarted = session.createCluster(new EventLoop())) {
+            SetupRecorder.write(directory, session.plan().spec(), neverStarted.describeSetup());
+        }
         RecordDigests.write(directory);
         return new SessionJudge(session, cancellation).judge();
     }

@@ -43,6 +43,7 @@ import dev.ordeal.results.report.summary.Summary;
 import dev.ordeal.results.report.text.BriefReport;
 import dev.ordeal.results.report.text.RunEnding;
 import dev.ordeal.results.report.text.TextReport;
+import dev.ordeal.virtual.protocol.Shapes;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.run.keys.OldData;
 import java.io.IOException;
@@ -255,7 +256,8 @@ public record JudgedRun(
         RunFacts facts = directory.facts();
         registerSecretsOfSystem(directory);
         ReportedRun reported =
-                ReportedRun.in(directory, facts, run.history(), run.nodes(), judgement);
+                ReportedRun.in(
+                        directory, facts, run.history(), run.nodes(), judgement, Shapes::ofLine);
         List<String> remarks = collectRemarks(directory, run, judgement);
         if (judgement.violated().isEmpty() && isUsersReplicatedStore(directory, run)) {
             remarks.addAll(run.facts().hints());
@@ -482,7 +484,10 @@ public record JudgedRun(
                         ownChecks);
         Judgement judgement =
                 new Judgement(
-                        checks.stream().map(check -> judge.check(check, run, bounds)).toList());
+                                checks.stream()
+                                        .map(check -> judge.check(check, run, bounds))
+                                        .toList())
+                        .worstFirst();
         return report(history, judgement, page, report, source);
     }
 

@@ -1,8 +1,8 @@
 package dev.ordeal.cli.night;
 
 import dev.ordeal.checker.history.Printable;
-import dev.ordeal.cli.run.StoredTests;
 import dev.ordeal.cli.terminal.PluginsOption;
+import dev.ordeal.cli.terminal.StoredTests;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.search.regression.Regression;
 import dev.ordeal.search.regression.RegressionFile;

@@ -1,6 +1,7 @@
 package dev.ordeal.cli.run;
 
 import dev.ordeal.cli.terminal.PluginsOption;
+import dev.ordeal.cli.terminal.StoredTests;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;

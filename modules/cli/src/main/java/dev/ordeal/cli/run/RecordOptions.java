@@ -36,7 +36,8 @@ final class RecordOptions {
 
     @Option(
             names = "--keep",
-            description = "Keep the nodes' data after a valid run. By default it is deleted.")
+            description =
+                    "Keep all data of the nodes. By default a valid run keeps none, and others 20 MB for each node.")
     private boolean keep;
 
     @Option(

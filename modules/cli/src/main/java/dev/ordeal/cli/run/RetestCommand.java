@@ -8,6 +8,7 @@ import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.cli.terminal.ResultsOption;
 import dev.ordeal.cli.terminal.RunPath;
+import dev.ordeal.cli.terminal.StoredTests;
 import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.results.record.Secrets;

@@ -68,6 +68,7 @@ final class TerminalRun {
                         scenario,
                         terminal.results(),
                         options.repeatedBy(repeat)
+                                .keepingAllData(terminal.keepsNodeData())
                                 .withNotes(notes)
                                 .withProgress(state -> line.show(seed + state))
                                 .watchedBy(

@@ -283,6 +283,11 @@ class YamlSystem extends DescribedSystem
     }
 
     @Override
+    public List<String> clientCommand() {
+        return description.load.client.stream().map(Template::text).toList();
+    }
+
+    @Override
     public Optional<String> cluster() {
         return description.run.cluster();
     }

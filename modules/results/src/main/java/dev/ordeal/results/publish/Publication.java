@@ -2,6 +2,7 @@ package dev.ordeal.results.publish;
 
 import dev.ordeal.results.record.RecordedSecrets;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.results.record.RunSetup;
 import dev.ordeal.results.record.Secrets;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
@@ -143,5 +144,24 @@ public record Publication(Path results) {
 
     private static boolean isReadableFolder(Path path) {
         return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS) && Files.isReadable(path);
+    }
+
+    /// Copies the reports, the history and the setup of one run, masked, into the top of a directory.
+    ///
+    /// @throws dev.ordeal.results.record.RecordException before it copies anything, if its list of secrets cannot be read
+    public static void copyFinding(RunDirectory run, Path target) throws IOException {
+        run.results().ifPresent(RecordedSecrets::registerThoseOfResults);
+        RecordedSecrets.registerThoseOfRun(run);
+        Files.createDirectories(target);
+        for (Path file :
+                List.of(run.bugReport(), run.report(), run.history(), RunSetup.fileOf(run))) {
+            Optional<byte[]> masked =
+                    Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+                            ? MaskedFiles.mask(file)
+                            : Optional.empty();
+            if (masked.isPresent()) {
+                Files.write(target.resolve(file.getFileName()), masked.get());
+            }
+        }
     }
 }

@@ -14,6 +14,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,8 @@ public record RecordedLogs(RunDirectory directory, long originNanos) {
 
     /// Of what was written at one time, only so much of the end is read.
     private static final int MOST_BYTES = 32 << 10;
+
+    private static final long MAX_SCANNED_BYTES = 64 << 20;
 
     private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;]*m");
 
@@ -87,7 +90,7 @@ public record RecordedLogs(RunDirectory directory, long originNanos) {
                     if (lines.size() >= limit) {
                         break;
                     }
-                    lines.addAll(read(node, log, part, losses));
+                    read(node, log, part, losses).forEach(line -> lines.add(mask(line)));
                     if (part.to - part.from <= MOST_BYTES) {
                         whollyRead.add(part);
                     }
@@ -98,6 +101,30 @@ public record RecordedLogs(RunDirectory directory, long originNanos) {
             }
         }
         return new Excerpt(List.copyOf(lines), unread);
+    }
+
+    /// Passes on the lines of a node's log, up to [#MAX_SCANNED_BYTES]. They may be shown only after [#mask].
+    void forEachUnmasked(String node, Consumer<Line> reader) {
+        try (RandomAccessFile log =
+                new RandomAccessFile(directory.node(node).resolve("node.log").toFile(), "r")) {
+            for (Part part : parts(node)) {
+                if (part.from < MAX_SCANNED_BYTES) {
+                    read(node, log, part, Map.of()).forEach(reader);
+                }
+            }
+        } catch (IOException | NumberFormatException | IndexOutOfBoundsException e) {
+            // The other nodes still explain something.
+        }
+    }
+
+    static Line mask(Line line) {
+        return new Line(
+                line.atNanos,
+                line.node,
+                line.offset,
+                line.number,
+                clipped(Secrets.KNOWN.masked(line.text)),
+                line.powerLoss);
     }
 
     /// Joins neighbouring parts of a log that were not read.
@@ -159,7 +186,7 @@ public record RecordedLogs(RunDirectory directory, long originNanos) {
                             node,
                             part.from,
                             number,
-                            clipped(Secrets.KNOWN.masked(text)),
+                            text,
                             losses.isEmpty() ? findPowerLoss(text) : losses.get(part.from)));
         }
         return lines;

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// A judged run with the results of its analyses, from which all of its reports are made. The analyses know nothing of this class: each
@@ -48,6 +49,19 @@ public final class ReportedRun {
             History history,
             List<NodeStreams> nodes,
             Judgement judgement) {
+        return in(directory, facts, history, nodes, judgement, null);
+    }
+
+    /// The same, with the log lines that are new or rare around a violation.
+    ///
+    /// @param kindOfLine is equal for lines that differ only in numbers and ids; null: no lines are counted
+    public static ReportedRun in(
+            RunDirectory directory,
+            RunFacts facts,
+            History history,
+            List<NodeStreams> nodes,
+            Judgement judgement,
+            @Nullable UnaryOperator<String> kindOfLine) {
         RecordedSecrets.registerThoseOfRun(directory);
         RunData data =
                 judgement.violated().isEmpty()
@@ -55,7 +69,14 @@ public final class ReportedRun {
                         : RunData.readInDetail(directory, facts, history, nodes);
         // A try may show several bugs, and each gets a record of its own.
         String triaged = data.triage().check();
-        return new ReportedRun(data, triaged == null ? judgement : judgement.startingWith(triaged));
+        Judgement ordered = triaged == null ? judgement : judgement.startingWith(triaged);
+        if (kindOfLine != null && !ordered.violated().isEmpty()) {
+            data =
+                    data.withRareLinesAround(
+                            Findings.evidence(ordered.violated().getFirst()).getFirst(),
+                            kindOfLine);
+        }
+        return new ReportedRun(data, ordered);
     }
 
     private ReportedRun(RunData withoutLogs, Judgement judged) {

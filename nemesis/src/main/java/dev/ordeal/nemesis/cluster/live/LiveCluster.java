@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.client.Connection;
 import dev.ordeal.nemesis.cluster.Cancellable;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.ClusterSetup;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Deployer;
 import dev.ordeal.nemesis.cluster.DesiredState;
@@ -560,6 +561,16 @@ public final class LiveCluster implements Cluster {
     @Override
     public void hurry() {
         host.hurry();
+    }
+
+    @Override
+    public ClusterSetup describeSetup() {
+        return host.describeSetup();
+    }
+
+    @Override
+    public void limitKeptData() {
+        host.limitKeptData();
     }
 
     @Override

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toSet;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.ClusterSetup;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.FakeTime;
 import dev.ordeal.nemesis.cluster.FreePorts;
@@ -47,6 +48,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param <T> what a host knows of a started node, such as its processes or its container
 public abstract class PublishedHost<T> implements NodeHost {
+    /// Enough for the first start, a restart with other arguments, and an upgrade.
+    private static final int MAX_LAUNCHES = 3;
+
     protected final ClusterSpec spec;
     protected final Services services;
 
@@ -58,6 +62,12 @@ public abstract class PublishedHost<T> implements NodeHost {
     protected final Map<NodeId, T> started = new ConcurrentSkipListMap<>();
 
     private final Map<NodeId, List<Launch.Companion>> companions = new ConcurrentHashMap<>();
+
+    /// For each node, the first of its different launches.
+    private final Map<NodeId, List<Launch>> firstLaunches = new ConcurrentSkipListMap<>();
+
+    /// The versions of the hosts and images, for [#describeSetup].
+    protected final Map<String, String> versions = new ConcurrentSkipListMap<>();
 
     /// The launches whose secrets have been reported.
     private final Set<Launch> launched = ConcurrentHashMap.newKeySet();
@@ -153,6 +163,14 @@ public abstract class PublishedHost<T> implements NodeHost {
     protected final Launch launch(NodeId node) {
         Placement inside = inside(node);
         Launch written = overrides.getOrDefault(node, spec.systemOf(node)::launch).apply(inside);
+        firstLaunches.merge(
+                node,
+                List.of(written),
+                (earlier, next) ->
+                        Stream.concat(earlier.stream(), next.stream())
+                                .distinct()
+                                .limit(MAX_LAUNCHES)
+                                .toList());
         if (launched.add(written)) {
             spec.secrets()
                     .forSettings()
@@ -169,6 +187,17 @@ public abstract class PublishedHost<T> implements NodeHost {
     /// Returns the launch with which a JVM checks its assertions.
     protected Launch enableAssertions(Launch launch) {
         return JvmAssertions.enable(launch);
+    }
+
+    @Override
+    public ClusterSetup describeSetup() {
+        return new ClusterSetup(
+                Map.copyOf(firstLaunches), Map.copyOf(versions), listInheritedVariables());
+    }
+
+    /// Lists the variables that nodes get without their launch naming them.
+    protected Set<String> listInheritedVariables() {
+        return runsLocalPrograms() ? System.getenv().keySet() : Set.of();
     }
 
     /// Provides the files that a launch needs at the node's place, and returns the launch with the paths that they have there.

@@ -9,6 +9,7 @@ import dev.ordeal.checker.commit.NodeStreams;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.StrikeEffect;
+import dev.ordeal.results.record.RareLines;
 import dev.ordeal.results.record.RecordedDisks;
 import dev.ordeal.results.record.RecordedExchanges;
 import dev.ordeal.results.record.RecordedLogs;
@@ -29,6 +30,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,7 @@ public final class RunData {
     public static final String PRINTED_VERDICT = "the output of ordeal check --json";
 
     private static final int LOG_LINES_PER_NODE = 3_000;
+    private static final long MARGIN_NANOS = 1_000_000_000;
 
     /// The beginning of the run on the clock of the nodes' records; 0 if unknown.
     public final long originNanos;
@@ -63,6 +66,8 @@ public final class RunData {
     private final RecordedDisks disks;
     private final RecordedLogs.Excerpt logLines;
     private final LineTimes lineTimes;
+    private final RareLines rareLines;
+    private final UnaryOperator<String> kindOfLine;
 
     /// The bulky parts of a record, which only help to explain a violation.
     private record Details(RecordedMessages messages, Traces traces, RecordedDisks disks) {
@@ -115,6 +120,8 @@ public final class RunData {
         disks = details.disks;
         logLines = RecordedLogs.Excerpt.NONE;
         lineTimes = LineTimes.NONE;
+        rareLines = RareLines.NONE;
+        kindOfLine = UnaryOperator.identity();
 
         nodeNames = directory == null ? List.of() : directory.nodeNames();
         ends = new OperationEnds(history, facts == null ? 0 : facts.timeoutNanos());
@@ -130,7 +137,13 @@ public final class RunData {
                         : LogEntries.recorded(history, this.nodes);
     }
 
-    private RunData(RunData other, RecordedLogs.Excerpt logLines) {
+    private RunData(
+            RunData other,
+            RecordedLogs.Excerpt logLines,
+            RareLines rareLines,
+            UnaryOperator<String> kindOfLine) {
+        this.rareLines = rareLines;
+        this.kindOfLine = kindOfLine;
         this.logLines = logLines;
         lineTimes = new LineTimes(logLines.lines());
         directory = other.directory;
@@ -164,7 +177,41 @@ public final class RunData {
                                 .noneMatch(
                                         strike -> strike.effects().has(StrikeEffect.SHIFTS_CLOCK));
         return new RunData(
-                this, hasLateLogs() && shareAClock ? LineTimes.byTimestamps(lines) : lines);
+                this,
+                hasLateLogs() && shareAClock ? LineTimes.byTimestamps(lines) : lines,
+                rareLines,
+                kindOfLine);
+    }
+
+    /// Returns a copy that also has the [RareLines] from shortly before a piece of evidence until shortly after it.
+    ///
+    /// @param kindOfLine is equal for lines that differ only in numbers and ids
+    public RunData withRareLinesAround(Evidence piece, UnaryOperator<String> kindOfLine) {
+        if (directory == null || facts == null || facts.cluster().equals("sim")) {
+            return this;
+        }
+        long toNanos = visible(piece);
+        long fromNanos =
+                piece.operations().stream().mapToLong(history::invokedNanos).min().orElse(toNanos);
+        // At the start every line is new.
+        RareLines rare =
+                RareLines.find(
+                        new RecordedLogs(directory, originNanos),
+                        Math.max(
+                                Math.min(fromNanos, timeline.load().fromNanos()),
+                                fromNanos - MARGIN_NANOS),
+                        toNanos + MARGIN_NANOS,
+                        kindOfLine);
+        return new RunData(this, logLines, rare, kindOfLine);
+    }
+
+    public RareLines rareLines() {
+        return rareLines;
+    }
+
+    /// Whether the nodes log lines of this kind all the time.
+    public boolean isFrequent(String line) {
+        return rareLines.frequentKinds().contains(kindOfLine.apply(line));
     }
 
     /// Empty if the report is made without the directory of the run.

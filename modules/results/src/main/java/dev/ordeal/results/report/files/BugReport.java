@@ -3,6 +3,7 @@ package dev.ordeal.results.report.files;
 import dev.ordeal.applicationchecks.declared.RequestTemplates;
 import dev.ordeal.checker.OffendingRows;
 import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.Printable;
 import dev.ordeal.results.record.RecordedExchange;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunFacts;
@@ -13,6 +14,7 @@ import dev.ordeal.results.report.ReportedRun;
 import dev.ordeal.results.report.cause.Cause;
 import dev.ordeal.results.report.cause.Explanation;
 import dev.ordeal.results.report.findings.ChosenViolation;
+import dev.ordeal.results.report.findings.Findings;
 import dev.ordeal.results.report.nodes.LogExcerpt;
 import dev.ordeal.results.report.nodes.NodeReport;
 import dev.ordeal.results.report.requests.RequestTrail;
@@ -28,15 +30,21 @@ import dev.ordeal.results.report.words.Lists;
 import dev.ordeal.results.script.FindingScript;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// A violation as Markdown for a bug tracker, `finding.md`. Its reader needs neither Ordeal nor the other files of the run.
-final class BugReport {
+public final class BugReport {
+    private static final String NEXT_STEPS = "## With Ordeal and the record of the run";
     private static final int MAX_TITLE = 140;
     private static final int MAX_CALLS = 20;
     private static final int MAX_FACTS = 30;
+    private static final int MAX_OTHER_KINDS = 5;
 
     private final ReportedRun run;
     private final Explanation explained;
@@ -67,12 +75,13 @@ final class BugReport {
                                         MAX_TITLE)));
         facts.describePlantedBug().map(BugReport::text).ifPresent(report.paragraphs::add);
         report.addResult();
+        report.addOtherDamage();
         report.addCause();
         // This must not reach the script, whose quotes it could change.
         report.paragraphs.replaceAll(Secrets.KNOWN::withoutKnownValues);
         report.addScript(facts, directory);
         report.addNextSteps(nextSteps);
-        report.addVersions(facts, directory);
+        report.paragraphs.addAll(SetupSection.listParagraphs(facts, directory));
         return String.join("\n\n", report.paragraphs) + "\n";
     }
 
@@ -162,6 +171,38 @@ final class BugReport {
         addBlock("The check sent:", reads);
     }
 
+    /// Adds the first evidence of each other kind in the run, with its amount, and says where the operations are.
+    private void addOtherDamage() {
+        Set<String> symptoms = new HashSet<>();
+        List<String> others =
+                run.judgement().violated().stream()
+                        .flatMap(finding ->
+                                Findings.evidence(finding).stream()
+                                        .filter(piece ->
+                                                symptoms.add(finding.check() + piece.symptom()))
+                                        .map(piece ->
+                                                piece.rows() == null
+                                                        ? piece.headline()
+                                                        : FindingCard.sentence(finding, piece)))
+                        .skip(1)
+                        .limit(MAX_OTHER_KINDS)
+                        .map(other -> "- " + text(other))
+                        .toList();
+        if (!others.isEmpty()) {
+            paragraphs.add("**Also seen:**");
+            paragraphs.add(String.join("\n", others));
+        }
+        explained.violation().operations.stream()
+                .filter(operation -> run.history().invocationLine(operation.index()) > 0)
+                .findFirst()
+                .ifPresent(operation ->
+                        paragraphs.add(
+                                "Operations have their numbers in `history.jsonl`. `#%s` begins in line %s."
+                                        .formatted(
+                                                operation.index(),
+                                                run.history().invocationLine(operation.index()))));
+    }
+
     private void addCause() {
         Cause cause = card.cause();
         paragraphs.add(cause.claim().isEmpty() ? "## What happened" : "## Cause");
@@ -189,6 +230,19 @@ final class BugReport {
                                         "In the order of time:",
                                         Story.of(run).map(Story::course).orElse(List.of())));
         addBlock("Logged at that time:", cause.logs());
+        if (explained.nodeReport().isEmpty()) {
+            addBlock(
+                    "New or rare in the logs:",
+                    run.data().rareLines().lines().stream()
+                            .map(line ->
+                                    Printable.line(
+                                            run.data().timeOfLine(line.atNanos())
+                                                    + " "
+                                                    + line.node()
+                                                    + ": "
+                                                    + line.text()))
+                            .toList());
+        }
         explained
                 .nodeReport()
                 .ifPresent(nodes -> {
@@ -241,25 +295,32 @@ final class BugReport {
         paragraphs.add(Markdown.block("sh", script.lines()));
     }
 
-    /// The commands are not marked as `sh`, because users extract the script of the finding by that mark.
     private void addNextSteps(List<NextStep> steps) {
-        addBlock(
-                "## With Ordeal and the record of the run",
-                steps.stream()
-                        .flatMap(step -> Stream.of("# " + step.purpose(), step.command()))
-                        .toList());
+        addBlock(NEXT_STEPS, listCommands(steps));
     }
 
-    private void addVersions(RunFacts facts, RunDirectory directory) {
-        paragraphs.add("## Versions");
-        List<String> versions = new ArrayList<>();
-        directory
-                .versions()
-                .forEach((name, version) -> versions.add("- " + text(name + ": " + version)));
-        versions.add(
-                facts.isInVirtualTime()
-                        ? "- The programs ran unchanged, with a simulated clock, network and disk."
-                        : "- Cluster: " + text(RunFacts.clusterWord(facts.cluster())));
-        paragraphs.add(String.join("\n", versions));
+    /// The commands are not marked as `sh`, because users extract the script of the finding by that mark.
+    private static List<String> listCommands(List<NextStep> steps) {
+        return steps.stream()
+                .flatMap(step -> Stream.of("# " + step.purpose(), step.command()))
+                .toList();
+    }
+
+    /// Returns a stored report with other commands, for a copy that has left its record.
+    ///
+    /// @param notes sentences that follow the commands
+    public static String withNextSteps(String report, List<NextStep> steps, List<String> notes) {
+        String section =
+                Stream.concat(
+                                Stream.of(
+                                        "## To repeat it with Ordeal",
+                                        Markdown.block("", listCommands(steps))),
+                                notes.stream().map(BugReport::text))
+                        .collect(Collectors.joining("\n\n"));
+        Matcher stored =
+                Pattern.compile("(?sm)^" + NEXT_STEPS + "\n.*?(?=\n\n## )").matcher(report);
+        return stored.find()
+                ? stored.replaceFirst(Matcher.quoteReplacement(section))
+                : report + "\n" + section + "\n";
     }
 }

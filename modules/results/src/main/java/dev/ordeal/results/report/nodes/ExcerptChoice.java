@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -198,6 +199,7 @@ final class ExcerptChoice {
                 .map(DecidingVoters::listBallots)
                 .ifPresent(this::addBallots);
         addLateMessages();
+        addRareLines();
 
         List<Item> chosen =
                 ranks.keySet().stream()
@@ -215,6 +217,41 @@ final class ExcerptChoice {
                                 .toList());
     }
 
+    private void addRareLines() {
+        FailureSite site = violation.evidence().site();
+        for (RecordedLogs.Line rare : run.rareLines().lines()) {
+            String text = plain(rare.text());
+            // The lines near the evidence have more exact times, and lack the dump of a crash.
+            Optional<Item> item =
+                    lines.stream()
+                            .filter(line ->
+                                    line.source.equals(rare.node()) && line.text.equals(text))
+                            .min(
+                                    Comparator.comparingLong(
+                                            line -> Math.abs(line.atNanos - rare.atNanos())));
+            item.or(() ->
+                            Optional.of(
+                                            new Item(
+                                                    rare.atNanos(),
+                                                    rare.number(),
+                                                    Kind.LINE,
+                                                    rare.node(),
+                                                    text,
+                                                    true))
+                                    .filter(_ -> site == null))
+                    .filter(line -> !isQuoted(line))
+                    .ifPresent(line -> add(line, RELATED));
+        }
+    }
+
+    /// Whether a line would only take the place of a rare one, as those about connections do.
+    private boolean isNoise(Item line) {
+        return !run.rareLines().lines().isEmpty()
+                && !appliedLines.contains(line.text)
+                && !RelevantLogLines.namesRole(line.text)
+                && run.isFrequent(line.text);
+    }
+
     private boolean isAboutEntries() {
         return violation.finding.isAboutCommits();
     }
@@ -227,6 +264,7 @@ final class ExcerptChoice {
         // What a node logs just after an answer may be what it should have waited for.
         after(moment.node(), moment.toNanos())
                 .limit(1)
+                .filter(line -> !isNoise(line))
                 .forEach(line -> add(line, run.hasLateLogs() ? RELATED : BACKGROUND));
         if (fact != null && fact.index() > 0) {
             addMentions("index|idx|entry|entries|commit", fact.index(), RELATED);
@@ -263,7 +301,9 @@ final class ExcerptChoice {
             boolean isRoutine =
                     appliedLines.contains(line.text)
                             || shapeCounts.getOrDefault(shape, 0L) > ROUTINE_COUNT;
-            if (seen.merge(shape, 1, Integer::sum) <= (isRoutine ? 1 : 2) && !isQuoted(line)) {
+            if (seen.merge(shape, 1, Integer::sum) <= (isRoutine ? 1 : 2)
+                    && !isQuoted(line)
+                    && !isNoise(line)) {
                 add(line, rank + ++added);
                 if (added == LINES_BEFORE) {
                     return;

@@ -1,8 +1,5 @@
-package dev.ordeal.cli.run;
+package dev.ordeal.cli.terminal;
 
-import dev.ordeal.cli.terminal.Choices;
-import dev.ordeal.cli.terminal.ProjectTests;
-import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.search.regression.Regression;
 import dev.ordeal.search.regression.RegressionFile;
 import dev.ordeal.workloads.session.RestoredProperties;
@@ -12,6 +9,7 @@ import dev.ordeal.workloads.workload.JavaTest;
 import dev.ordeal.workloads.workload.TestProperties;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 /// Prepares this JVM to call the Java test of a stored plan as its build did, and refuses a test that turns out to be another one.
@@ -28,7 +26,10 @@ public final class StoredTests {
         WrongArgument.ifRefused(() -> {
             Optional<TestProperties> kept = RegressionFile.readProperties(file);
             Optional<RunOrigin> origin =
-                    kept.isPresent() ? Optional.empty() : RunOrigin.in(Plans.directoryOf(file));
+                    kept.isPresent()
+                            ? Optional.empty()
+                            : RunOrigin.in(
+                                    Objects.requireNonNull(file.toAbsolutePath().getParent()));
             Optional<TestOrigin> ownTest =
                     origin.filter(RunOrigin::belongsToUser).map(RunOrigin::test);
             String system = RegressionFile.readSystem(file);
@@ -52,7 +53,7 @@ public final class StoredTests {
 
     /// Refuses a Java test that is not the one whose finding a regression file keeps. Returns the regression. A test that comes from its
     /// build may have changed, since it has been compared with what JUnit makes of it today.
-    static Regression requireKeptTest(Path file, Regression regression) {
+    public static Regression requireKeptTest(Path file, Regression regression) {
         String system = regression.plan().spec().system();
         List<String> differences =
                 JavaTest.named(system)
