@@ -8,40 +8,29 @@ import dev.ordeal.checker.events.UnprobedLoad;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
-import dev.ordeal.checker.history.RunPhase;
-import dev.ordeal.checker.reach.Failovers;
 import dev.ordeal.checker.reach.Goal;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.checker.reach.ServicePromise;
+import dev.ordeal.checker.reach.ServiceStretch;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/// The part of progress that concerns the load: a healthy and connected [Quorum] serves the clients that ask it, also while the other
+/// The part of progress that concerns the load: a healthy and connected quorum serves the clients that ask it, also while the other
 /// nodes are away.
 ///
-/// It divides the load into *stretches* in which no [Disturbance] begins or ends and the [Voters] stay the same, and looks for a [Stall] in each long one.
+/// It looks for a [Stall] in each long [ServiceStretch].
 final class ServiceDuringFaults {
     /// These may rightly wait for another client, for any length of time.
     private static final Set<String> BLOCKING = Set.of("acquire", "dequeue", "watch");
 
-    /// The healthy nodes are taken to know of a change of the members after a stretch of this length with an acknowledged write.
-    private static final long MEMBERS_KNOWN_NANOS = 1_000_000_000L;
-
     private static final int MAX_EVIDENCE = 3;
     private static final int SERVER_ERROR = 500;
-
-    private record Stretch(long fromNanos, long toNanos) {
-        long lengthNanos() {
-            return toNanos - fromNanos;
-        }
-    }
 
     /// Transactions that only read are a kind of their own.
     private record OperationKind(String f, boolean onlyReads) {}
@@ -75,62 +64,24 @@ final class ServiceDuringFaults {
         if (promise == null) {
             return;
         }
-        Disturbances disturbances = new Disturbances(history, promise.nodes());
-        if (!promise.isDeclared()
-                && !Failovers.wereSeenBefore(disturbances.firstLastingFaultNanos, history)) {
-            return;
-        }
-        Voters voters = new Voters(promise.nodes(), history);
-        for (Stretch stretch : divideLoad(disturbances, voters)) {
-            voters.advanceTo(stretch.fromNanos());
-            List<Disturbance> inForce = disturbances.listInForceAt(stretch.fromNanos());
-            if (voters.isAnyInDoubt()
-                    && stretch.lengthNanos() >= MEMBERS_KNOWN_NANOS
-                    && hasAcknowledgedWrite(stretch)) {
-                voters.noteCalm(nodes -> inForce.stream().noneMatch(fault -> fault.affects(nodes)));
-            }
+        for (ServiceStretch stretch : ServiceStretch.listAll(history, promise)) {
             if (stretch.lengthNanos() > limitNanos) {
-                Quorum.find(promise, voters, inForce)
-                        .flatMap(quorum -> findStall(stretch, quorum, goal))
-                        .ifPresent(stall -> judge(stall, promise));
+                findStall(stretch, goal).ifPresent(stall -> judge(stall, promise));
             }
         }
     }
 
-    private List<Stretch> divideLoad(Disturbances disturbances, Voters voters) {
-        long endNanos = Math.min(history.enteredNanos(RunPhase.HEAL), history.endNanos());
-        long fromNanos = Math.min(history.enteredNanos(RunPhase.LOAD), endNanos);
-        NavigableSet<Long> changes = disturbances.listChanges();
-        changes.addAll(voters.listChanges());
-        changes.add(endNanos);
-        List<Stretch> stretches = new ArrayList<>();
-        for (long toNanos : changes.subSet(fromNanos, false, endNanos, true)) {
-            stretches.add(new Stretch(fromNanos, toNanos));
-            fromNanos = toNanos;
-        }
-        return stretches;
-    }
-
-    private boolean hasAcknowledgedWrite(Stretch stretch) {
-        return selectOperations(stretch)
-                .anyMatch(i ->
-                        history.outcome(i) == Outcome.OK
-                                && !history.onlyReads(i)
-                                && history.returnedNanos(i) <= stretch.toNanos());
-    }
-
-    private IntStream selectOperations(Stretch stretch) {
+    private IntStream selectOperations(long fromNanos, long toNanos) {
         return IntStream.range(0, history.size())
                 .filter(i ->
-                        history.invokedNanos(i) >= stretch.fromNanos()
-                                && history.invokedNanos(i) < stretch.toNanos())
+                        history.invokedNanos(i) >= fromNanos && history.invokedNanos(i) < toNanos)
                 .filter(i -> !history.f(i).startsWith(Operation.OF_CHECK));
     }
 
     /// Finds the longest stall of a stretch, if one exceeds the limit.
-    private Optional<Stall> findStall(Stretch stretch, Quorum quorum, Goal goal) {
-        return listFailureStreaks(stretch, quorum, goal).stream()
-                .map(failures -> new Stall(run, quorum, failures))
+    private Optional<Stall> findStall(ServiceStretch stretch, Goal goal) {
+        return listFailureStreaks(stretch, goal).stream()
+                .map(failures -> new Stall(run, stretch.quorum(), failures))
                 .filter(Stall::hasAskedEveryNode)
                 .filter(stall -> isServedOtherwise(stall, goal))
                 .max(Comparator.comparingInt(stall -> stall.failures().size()));
@@ -139,10 +90,10 @@ final class ServiceDuringFaults {
     /// Lists the streaks of failures of one kind that exceed the limit. Any successful read ends those of reads, and any successful
     /// change those of changes, at whichever node, because a client may have moved on to another. A refused condition may have been
     /// decided locally, so it ends only the streak of its own kind.
-    private List<List<Integer>> listFailureStreaks(Stretch stretch, Quorum quorum, Goal goal) {
+    private List<List<Integer>> listFailureStreaks(ServiceStretch stretch, Goal goal) {
         List<List<Integer>> streaks = new ArrayList<>();
         Map<OperationKind, List<Integer>> open = new LinkedHashMap<>();
-        for (int i : selectOperations(stretch).toArray()) {
+        for (int i : selectOperations(stretch.fromNanos(), stretch.toNanos()).toArray()) {
             OperationKind kind = new OperationKind(history.f(i), history.onlyReads(i));
             if (history.outcome(i) == Outcome.OK) {
                 open.remove(kind);
@@ -153,7 +104,7 @@ final class ServiceDuringFaults {
             } else if (isRefusedCondition(i)) {
                 open.remove(kind);
             } else if (!BLOCKING.contains(kind.f())
-                    && quorum.reachable().contains(String.valueOf(history.node(i)))) {
+                    && stretch.quorum().reachable().contains(String.valueOf(history.node(i)))) {
                 List<Integer> streak = open.computeIfAbsent(kind, first -> new ArrayList<>());
                 boolean wasTooLong = exceedsLimit(streak);
                 streak.add(i);
@@ -190,13 +141,13 @@ final class ServiceDuringFaults {
     /// because it may rightly be declined for good, for example when something is sold out.
     private boolean isServedOtherwise(Stall stall, Goal goal) {
         String f = history.f(stall.failures().getFirst());
-        return hasServed(f, new Stretch(Long.MIN_VALUE, stall.fromNanos()))
+        return hasServed(f, Long.MIN_VALUE, stall.fromNanos())
                 && (goal.answers() == Goal.Answers.READS_AND_WRITES
-                        || hasServed(f, new Stretch(stall.toNanos(), Long.MAX_VALUE)));
+                        || hasServed(f, stall.toNanos(), Long.MAX_VALUE));
     }
 
-    private boolean hasServed(String f, Stretch stretch) {
-        return selectOperations(stretch)
+    private boolean hasServed(String f, long fromNanos, long toNanos) {
+        return selectOperations(fromNanos, toNanos)
                 .anyMatch(i -> history.f(i).equals(f) && history.outcome(i) == Outcome.OK);
     }
 

@@ -7,6 +7,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.checker.reach.HealthyQuorum;
 import dev.ordeal.checker.reach.Refusals;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 /// Operations of one kind that failed one after the other, while a quorum should have served them.
 ///
 /// @param failures their indexes, ascending; all went to nodes that the quorum reaches
-record Stall(RunRecord run, Quorum quorum, List<Integer> failures) {
+record Stall(RunRecord run, HealthyQuorum quorum, List<Integer> failures) {
     /// The symptom, which is a part of the ids of stored bugs.
     static final String KIND = "unavailable majority";
 

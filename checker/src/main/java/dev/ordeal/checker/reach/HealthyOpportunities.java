@@ -43,6 +43,10 @@ record HealthyOpportunities(History history, KeyCalls key) {
                     REPEAT_AFTER_FAILOVER,
                     REPEAT_AFTER_RESTART,
                     REPEAT_AFTER_SNAPSHOT,
+                    STALLS_WITHOUT_NODE,
+                    STALLS_UNDER_ONE_WAY_CUT,
+                    STALLS_UNDER_BRIDGE,
+                    STALLS_BESIDE_REMOVED_NODE,
                     MEMBERS_LOST_IN_RESTART,
                     MEMBERS_LOST_IN_SNAPSHOT ->
                     0;

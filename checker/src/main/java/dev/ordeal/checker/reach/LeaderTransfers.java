@@ -2,6 +2,7 @@ package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.events.MemberRequest;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent.FaultRef;
 import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.checker.linear.Plural;
 import java.util.List;
@@ -10,10 +11,6 @@ import java.util.Optional;
 /// The transfers of leadership that were requested while no other fault was in force. Only these show whether transfers work: another
 /// fault may prevent a transfer, or cause an election that its target wins by chance.
 public record LeaderTransfers(List<StrikeRecord> undisturbed) {
-    /// The entry of `--faults` that stands for transfers alone.
-    static final RequestedFault FAULT =
-            new RequestedFault("membership:transfer", "membership", List.of("transfer"), false);
-
     public LeaderTransfers {
         undisturbed = List.copyOf(undisturbed);
     }
@@ -35,9 +32,21 @@ public record LeaderTransfers(List<StrikeRecord> undisturbed) {
                         .toList());
     }
 
-    /// Whether transfers are among the variants of this entry of `--faults`.
-    static boolean areAmong(RequestedFault entry) {
-        return entry.includes(FAULT.kind(), FAULT.variants().getFirst());
+    /// Returns the entry of `--faults` that stands for these transfers alone. There must be one.
+    RequestedFault toEntry() {
+        FaultRef fault = undisturbed.getFirst().fault();
+        return new RequestedFault(
+                fault.kind() + ":" + fault.variant(),
+                fault.kind(),
+                List.of(fault.variant()),
+                false);
+    }
+
+    /// Whether this entry of `--faults` has asked for one of these transfers.
+    boolean areAmong(RequestedFault entry) {
+        return undisturbed.stream()
+                .anyMatch(
+                        strike -> entry.includes(strike.fault().kind(), strike.fault().variant()));
     }
 
     /// Whether a request was made for this strike. There is none if its target was elected before a leader could be asked.
@@ -68,7 +77,7 @@ public record LeaderTransfers(List<StrikeRecord> undisturbed) {
                         .formatted(Plural.plain(undisturbed.size(), "transfer"));
         return Optional.of(
                 new Gap.FaultsMissed(
-                        List.of(FAULT),
+                        List.of(toEntry()),
                         new Obstacle(
                                 Obstacle.Cause.NOT_FELT,
                                 problem,

@@ -1,5 +1,6 @@
 package dev.ordeal.checker.reach;
 
+import static dev.ordeal.checker.reach.Premise.ASKS_ALL_REPLICAS;
 import static dev.ordeal.checker.reach.Premise.CAN_REPLACE_LEADER;
 import static dev.ordeal.checker.reach.Premise.CAN_SPARE_NODE;
 import static dev.ordeal.checker.reach.Premise.CLIENTS_STAY;
@@ -7,6 +8,7 @@ import static dev.ordeal.checker.reach.Premise.COMMITS_WITHOUT_NODE;
 import static dev.ordeal.checker.reach.Premise.CUTS_ALL_POWER;
 import static dev.ordeal.checker.reach.Premise.CUTS_FOLLOWER;
 import static dev.ordeal.checker.reach.Premise.CUTS_LEADER;
+import static dev.ordeal.checker.reach.Premise.CUTS_ONE_WAY;
 import static dev.ordeal.checker.reach.Premise.DEDUPLICATES;
 import static dev.ordeal.checker.reach.Premise.FAILS_OVER;
 import static dev.ordeal.checker.reach.Premise.FINISHES_PROBE;
@@ -16,10 +18,15 @@ import static dev.ordeal.checker.reach.Premise.HOLDS_CHANGE;
 import static dev.ordeal.checker.reach.Premise.ISOLATES_FOLLOWER;
 import static dev.ordeal.checker.reach.Premise.ISOLATES_LEADER;
 import static dev.ordeal.checker.reach.Premise.KEEPS_MEMBERS;
+import static dev.ordeal.checker.reach.Premise.KEEPS_NODES_INTACT;
 import static dev.ordeal.checker.reach.Premise.KILLS_ALL;
 import static dev.ordeal.checker.reach.Premise.KNOWS_LEADER;
+import static dev.ordeal.checker.reach.Premise.LEAVES_BRIDGE;
 import static dev.ordeal.checker.reach.Premise.MAJORITY_WRITES;
 import static dev.ordeal.checker.reach.Premise.MAY_PROLONG_STRIKES;
+import static dev.ordeal.checker.reach.Premise.OUTLASTS_REMOVAL;
+import static dev.ordeal.checker.reach.Premise.PROBES_STRIKES;
+import static dev.ordeal.checker.reach.Premise.PROMISES_SERVICE;
 import static dev.ordeal.checker.reach.Premise.REPEATS_REQUESTS;
 import static dev.ordeal.checker.reach.Premise.RESTARTS_MEMBER;
 import static dev.ordeal.checker.reach.Premise.RETURNED_NODE_LEADS;
@@ -27,6 +34,7 @@ import static dev.ordeal.checker.reach.Premise.SENDS_SNAPSHOT;
 import static dev.ordeal.checker.reach.Premise.SETS_IF_ABSENT;
 import static dev.ordeal.checker.reach.Premise.SHOWS_SECOND_EFFECT;
 import static dev.ordeal.checker.reach.Premise.TAKES_FOLLOWER_AWAY;
+import static dev.ordeal.checker.reach.Premise.TAKES_LEADER_AWAY;
 import static dev.ordeal.checker.reach.Premise.TAKES_NODE_AWAY;
 
 import java.util.List;
@@ -210,7 +218,52 @@ public enum Mistake {
             MAY_PROLONG_STRIKES,
             COMMITS_WITHOUT_NODE,
             SENDS_SNAPSHOT,
-            FINISHES_PROBE);
+            FINISHES_PROBE),
+
+    /// The other nodes served while the leader was down, paused or cut off. If the leader is unknown, they did so for each node.
+    STALLS_WITHOUT_NODE(
+            "a majority stops serving while a node is away",
+            ASKS_ALL_REPLICAS,
+            TAKES_LEADER_AWAY,
+            PROMISES_SERVICE,
+            MAY_PROLONG_STRIKES,
+            PROBES_STRIKES,
+            CAN_SPARE_NODE,
+            KEEPS_NODES_INTACT),
+
+    /// The same while the leader could only send, and while it could only receive.
+    STALLS_UNDER_ONE_WAY_CUT(
+            "a partial partition in one direction stops the service",
+            ASKS_ALL_REPLICAS,
+            CUTS_ONE_WAY,
+            PROMISES_SERVICE,
+            MAY_PROLONG_STRIKES,
+            PROBES_STRIKES,
+            CAN_SPARE_NODE,
+            KEEPS_NODES_INTACT),
+
+    /// The same while the leader reached some nodes only through another one.
+    STALLS_UNDER_BRIDGE(
+            "a partial partition with a bridge stops the service",
+            ASKS_ALL_REPLICAS,
+            LEAVES_BRIDGE,
+            PROMISES_SERVICE,
+            MAY_PROLONG_STRIKES,
+            PROBES_STRIKES,
+            CAN_SPARE_NODE,
+            KEEPS_NODES_INTACT),
+
+    /// The members served while a node that had been removed kept running.
+    STALLS_BESIDE_REMOVED_NODE(
+            "a removed node stops the service", ASKS_ALL_REPLICAS, OUTLASTS_REMOVAL);
+
+    /// The mistakes of a system that promises to serve during faults.
+    public static final List<Mistake> OF_SERVICE =
+            List.of(
+                    STALLS_WITHOUT_NODE,
+                    STALLS_UNDER_ONE_WAY_CUT,
+                    STALLS_UNDER_BRIDGE,
+                    STALLS_BESIDE_REMOVED_NODE);
 
     /// The mistakes of a system whose reads must be linearizable.
     public static final List<Mistake> OF_READS = List.of(STALE_READ, ISOLATED_READ, DEPOSED_READ);
@@ -268,7 +321,7 @@ public enum Mistake {
     public boolean needsStrike() {
         return this != STALE_READ
                 && this != REPEAT_APPLIED
-                && Stream.of(OF_READS, OF_WRITES, OF_CATCH_UP, OF_RETRIES, OF_MEMBERS)
+                && Stream.of(OF_SERVICE, OF_READS, OF_WRITES, OF_CATCH_UP, OF_RETRIES, OF_MEMBERS)
                         .anyMatch(group -> group.contains(this));
     }
 
@@ -277,7 +330,7 @@ public enum Mistake {
         if (OF_CATCH_UP.contains(this) || this == REPEAT_AFTER_SNAPSHOT) {
             return Premise.PROBES_CATCH_UP;
         }
-        if (OF_MEMBERS.contains(this) || this == REPEAT_APPLIED) {
+        if (OF_MEMBERS.contains(this) || OF_SERVICE.contains(this) || this == REPEAT_APPLIED) {
             return Premise.PROBES_PROMISES;
         }
         return needsStrike() ? Premise.PROBES_STRIKES : Premise.HAS_PROBES;

@@ -34,6 +34,7 @@ final class Opportunities {
     private final Map<String, Long> firstAnswerNanos = new HashMap<>();
 
     private final HardestCases hardest;
+    private final ServiceOpportunities service;
 
     /// How long a follower must have been cut off to miss its leader: as long as the quickest failover took.
     private final long leaderMissedNanos;
@@ -54,7 +55,9 @@ final class Opportunities {
             List<Outage> outages,
             List<Outage> idleCuts,
             int lostNodes,
-            HardestCases hardest) {
+            HardestCases hardest,
+            ServiceOpportunities service) {
+        this.service = service;
         this.hardest = hardest;
         this.canSpareNode = 2 * (probing.nodes().size() - lostNodes - 1) > probing.nodes().size();
         this.history = history;
@@ -288,6 +291,9 @@ final class Opportunities {
 
     /// Returns the opportunities of a mistake, or 0 if they may have left out a form of it.
     private long count(Mistake mistake) {
+        if (Mistake.OF_SERVICE.contains(mistake)) {
+            return service.count(mistake);
+        }
         // If the leader is unknown, a single isolated node may have been the leader.
         boolean mayLackFollower =
                 mistake.premises().contains(Premise.MAJORITY_WRITES)
@@ -325,8 +331,11 @@ final class Opportunities {
         Premise unmet = findUnmetPremise(mistake).orElse(null);
         String advice = unmet == Premise.SENDS_SNAPSHOT ? probing.snapshotAdvice() : "";
         TestedMistake tested = new TestedMistake(mistake, count(mistake), unmet, advice);
-        return tested.opportunities() == 0
-                ? tested
+        if (tested.opportunities() == 0) {
+            return tested;
+        }
+        return Mistake.OF_SERVICE.contains(mistake)
+                ? tested.withExtent(service.describeExtent(mistake))
                 : hardest.review(tested, holds(Premise.FAILS_OVER, mistake));
     }
 
@@ -344,6 +353,11 @@ final class Opportunities {
     private boolean holds(Premise premise, Mistake mistake) {
         return switch (premise) {
             case HAS_REPLICAS,
+                    ASKS_ALL_REPLICAS,
+                    PROMISES_SERVICE,
+                    TAKES_LEADER_AWAY,
+                    CUTS_ONE_WAY,
+                    LEAVES_BRIDGE,
                     ISOLATES_LEADER,
                     ISOLATES_FOLLOWER,
                     CUTS_LEADER,
@@ -395,6 +409,8 @@ final class Opportunities {
                     catchUps.isEmpty() || catchUps.stream().anyMatch(CatchUpResult::hasLed);
             case CHOOSES_OPERATIONS -> !UnprobedLoad.isIn(history);
             case IS_JUDGED -> !probing.unjudged().contains(mistake);
+            case KEEPS_NODES_INTACT -> service.areNodesIntact();
+            case OUTLASTS_REMOVAL -> service.count(mistake) > 0;
             case CAN_SPARE_NODE -> canSpareNode;
             case CLIENTS_STAY ->
                     !(hasBypassedNode || driver.picksItsNode()) || isHiddenByLeakyCuts(mistake);
@@ -424,6 +440,9 @@ final class Opportunities {
 
     /// Says why a required mistake has had no opportunity.
     Gap.NoOpportunity.Reason explainLack(Mistake mistake) {
+        if (Mistake.OF_SERVICE.contains(mistake)) {
+            return service.explainLack(mistake);
+        }
         if (!mistake.premises().contains(Premise.HAS_REPLICAS)
                 || Mistake.OF_CATCH_UP.contains(mistake)) {
             return Gap.NoOpportunity.Reason.PROBE_FAILED;

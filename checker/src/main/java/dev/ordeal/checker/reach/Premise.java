@@ -90,6 +90,29 @@ public enum Premise {
     /// The plan has the probes of retries and members.
     PROBES_PROMISES("the plan has no probe for it"),
 
+    /// The check of availability applies to the nodes and the load of the run.
+    ASKS_ALL_REPLICAS(
+            "it needs three or more nodes that all take clients, and the load of an ordinary run"),
+
+    /// The system has declared its availability, or a failover from which that follows.
+    PROMISES_SERVICE("the system does not promise it: add failover: true; in Java, failover(true)"),
+
+    /// A requested fault can crash, pause or cut off a minority with the leader.
+    TAKES_LEADER_AWAY(
+            "no requested fault takes the leader away, as --faults partition or kill does"),
+
+    CUTS_ONE_WAY("no requested fault cuts one direction, as --faults partition:one-way does"),
+
+    LEAVES_BRIDGE("no requested fault leaves a bridge, as --faults partition:bridge does"),
+
+    /// No strike may have left a node without its data, its vote or a working disk.
+    KEEPS_NODES_INTACT(
+            "a fault may have disabled a node for good: test it in a run without that fault"),
+
+    /// A removal lasted until the other nodes had served beside the removed one.
+    OUTLASTS_REMOVAL(
+            "no removed node kept running for long: use --faults membership --pace 5s, or ordeal explore"),
+
     /// The runner sends the operations, and so can aim them at an isolated node.
     CHOOSES_OPERATIONS("the test's own clients choose the operations, so no probe can be sent"),
 
@@ -199,9 +222,16 @@ public enum Premise {
                     NEEDS_LEADERS_SYNC,
                     INSTALLS_OVER_OLD_STATE,
                     RESTARTS_AFTER_SNAPSHOT,
+                    ASKS_ALL_REPLICAS,
+                    PROMISES_SERVICE,
+                    TAKES_LEADER_AWAY,
+                    CUTS_ONE_WAY,
+                    LEAVES_BRIDGE,
+                    OUTLASTS_REMOVAL,
                     IS_JUDGED ->
                     true;
             case KNOWS_LEADER,
+                    KEEPS_NODES_INTACT,
                     FAILS_OVER,
                     MAJORITY_WRITES,
                     CAN_SPARE_NODE,

@@ -250,12 +250,13 @@ public final class Reach {
         List<RequestedFault> others = new ArrayList<>(goal.faults());
         // Other variants of `membership`, or an election by chance, must not hide that transfers
         // fail.
-        LeaderTransfers.in(history)
+        LeaderTransfers transfers = LeaderTransfers.in(history);
+        transfers
                 .findGap()
-                .filter(gap -> goal.faults().stream().anyMatch(LeaderTransfers::areAmong))
+                .filter(gap -> goal.faults().stream().anyMatch(transfers::areAmong))
                 .ifPresent(gap -> {
                     gaps.add(gap);
-                    others.remove(LeaderTransfers.FAULT);
+                    others.remove(transfers.toEntry());
                 });
         for (RequestedFault fault : others) {
             findObstacle(fault)
@@ -310,7 +311,8 @@ public final class Reach {
                             feltOutages,
                             outages.findAll(records.stream().filter(Reach::wereLinksIdle).toList()),
                             gone.size(),
-                            newHardestCases(felt, feltOutages));
+                            newHardestCases(felt, feltOutages),
+                            new ServiceOpportunities(history, goal, all, felt, leaders));
         }
         return opportunities;
     }

@@ -1,10 +1,11 @@
 package dev.ordeal.workloads.plan;
 
+import dev.ordeal.checker.history.StrikeEffect;
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.checker.reach.Disruption;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
-import dev.ordeal.nemesis.fault.Injection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -28,17 +29,15 @@ public record Absences(List<NodeId> nodes, List<Fault> requested) {
 
     /// Classifies a course of a fault; empty if it does not take a minority away for the whole strike.
     public Optional<Absence> classify(Fault fault, Course course, Optional<NodeId> leader) {
-        Course.Step step = course.steps().getFirst();
-        Injection injection = step.injection();
-        if (injection instanceof Injection.Killed
-                || injection instanceof Injection.Stopped
-                || injection instanceof Injection.PowerLoss) {
+        SteadyCourse steady = SteadyCourse.of(fault, course).orElse(null);
+        if (steady != null && isRestart(steady.effects())) {
             return Optional.of(
-                            new Absence(fault, course, Way.CRASH, List.copyOf(injection.nodes())))
-                    .filter(crash ->
-                            course.steps().size() == 1
-                                    && step.spansStrike()
-                                    && 2 * crash.away.size() < nodes.size());
+                            new Absence(
+                                    fault,
+                                    course,
+                                    Way.CRASH,
+                                    List.copyOf(steady.injection().nodes())))
+                    .filter(crash -> 2 * crash.away.size() < nodes.size());
         }
         return new Disruptions(nodes)
                 .classify(fault, course, leader)
@@ -49,6 +48,12 @@ public record Absences(List<NodeId> nodes, List<Fault> requested) {
                                 course,
                                 isolation.kind() == Disruption.Kind.CUT ? Way.CUT : Way.PAUSE,
                                 isolation.victims().stream().map(NodeId::new).toList()));
+    }
+
+    /// Whether nodes end, and later start again with what they had synced.
+    private static boolean isRestart(StrikeEffects effects) {
+        return effects.hasOnly(
+                StrikeEffect.KILLS, StrikeEffect.LOSES_UNSYNCED_DATA, StrikeEffect.STOPS);
     }
 
     /// Draws courses of a fault until one takes a minority away that passes the test; empty if none does.

@@ -1,15 +1,13 @@
 package dev.ordeal.workloads.plan;
 
-import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.reach.Disruption;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.DefinedFault;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Injection;
-import dev.ordeal.nemesis.fault.InjectionEffects;
-import dev.ordeal.nemesis.fault.Partition;
 import dev.ordeal.nemesis.fault.StepEffect;
 import java.util.List;
 import java.util.Optional;
@@ -29,29 +27,18 @@ public record Disruptions(List<NodeId> nodes) {
 
     /// Classifies a course of this fault; empty if it causes no disruption.
     public Optional<Disruption> classify(Fault fault, Course course, Optional<NodeId> leader) {
-        Course.Step step = course.steps().getFirst();
-        if (course.steps().size() > 1 || !step.spansStrike()) {
+        SteadyCourse steady = SteadyCourse.of(fault, course).orElse(null);
+        if (steady == null) {
             return Optional.empty();
         }
         if (fault instanceof DefinedFault defined
-                && step.injection() instanceof Injection.Steps steps) {
+                && steady.injection() instanceof Injection.Steps steps) {
             return Optional.ofNullable(defined.effect())
                     .flatMap(effect ->
                             classify(effect, effect.findNodes(steps.targets(), nodes, leader)));
         }
         return Disruption.of(
-                InjectionEffects.of(fault, step.injection()),
-                step.injection().nodes().stream().map(NodeId::name).toList(),
-                listCutLinks(step),
-                listNames());
-    }
-
-    private static List<Direction> listCutLinks(Course.Step step) {
-        return step.injection() instanceof Injection.Cut(var links)
-                ? links.stream()
-                        .map(link -> new Direction(link.from().name(), link.to().name()))
-                        .toList()
-                : List.of();
+                steady.effects(), steady.listHitNodes(), steady.listCutLinks(), listNames());
     }
 
     private List<String> listNames() {
@@ -61,14 +48,24 @@ public record Disruptions(List<NodeId> nodes) {
     /// Returns the half of the nodes to which this one belongs; empty unless the course cuts the cluster into two equal halves.
     public Optional<Disruption> findHalfOf(NodeId node, Course course) {
         return Disruption.findSideOf(
-                        node.name(), listCutLinks(course.steps().getFirst()), listNames())
+                        node.name(),
+                        SteadyCourse.listCutLinks(course.steps().getFirst().injection()),
+                        listNames())
                 .filter(side -> course.steps().size() == 1 && 2 * side.size() == nodes.size())
                 .map(side -> new Disruption(Disruption.Kind.CUT, side));
     }
 
     /// Whether a fault cuts off several nodes together. A probe may then [choose the group][#cutOff].
     public boolean cutsGroups(Fault fault) {
-        return fault.equals(new Partition(Partition.Shape.HALVES)) && nodes.size() > 3;
+        return !(fault instanceof AtService)
+                && SteadyCourse.draw(fault, nodes)
+                        .flatMap(steady ->
+                                Disruption.findSideOf(
+                                        nodes.getFirst().name(),
+                                        steady.listCutLinks(),
+                                        listNames()))
+                        .filter(side -> side.size() > 1 && nodes.size() - side.size() > 1)
+                        .isPresent();
     }
 
     /// Returns the course that cuts a group off from all other nodes, in both directions.

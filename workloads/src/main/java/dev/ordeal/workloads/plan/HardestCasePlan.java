@@ -1,9 +1,12 @@
 package dev.ordeal.workloads.plan;
 
+import dev.ordeal.checker.history.StrikeEffect;
+import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.checker.reach.Disruption.Kind;
 import dev.ordeal.checker.reach.Premise;
 import dev.ordeal.checker.reach.Quorum;
 import dev.ordeal.checker.reach.ServicePromise;
+import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Kill;
 import dev.ordeal.nemesis.fault.Power;
@@ -74,12 +77,20 @@ public final class HardestCasePlan {
 
     /// Selects the fault with which a probe may restart any one node; empty if the requested faults crash none, or only certain ones.
     public Optional<Fault> selectRestart() {
-        if (planner.killsAllNodes() || spec.faults().stream().anyMatch(Kill.class::isInstance)) {
+        if (planner.killsAllNodes() || isRequested(StrikeEffects.of(StrikeEffect.KILLS))) {
             return Optional.of(new Kill(Target.ONE));
         }
-        return spec.faults().stream().anyMatch(Power.class::isInstance)
+        return isRequested(StrikeEffects.of(StrikeEffect.KILLS, StrikeEffect.LOSES_UNSYNCED_DATA))
                 ? Optional.of(new Power(Target.ONE))
                 : Optional.empty();
+    }
+
+    /// Whether a requested fault has exactly these effects, and is not limited to certain nodes.
+    private boolean isRequested(StrikeEffects effects) {
+        return spec.faults().stream()
+                .filter(fault -> !(fault instanceof AtService))
+                .flatMap(fault -> SteadyCourse.draw(fault, disruptions.nodes()).stream())
+                .anyMatch(course -> course.effects().equals(effects));
     }
 
     private boolean isRequested(Kind kind, Role role) {

@@ -68,6 +68,10 @@ public final class ProbePlanner {
         return new MemberPlanner(scenario, hasReplicas);
     }
 
+    public ServicePlanner planService() {
+        return new ServicePlanner(scenario);
+    }
+
     public Failover failover() {
         return KnownSystems.named(spec.system())
                 .map(TestedSystem::failover)
@@ -136,6 +140,9 @@ public final class ProbePlanner {
 
     /// Selects the requested faults with which further strikes can make the opportunities for this mistake.
     List<Fault> selectFaultsFor(Mistake mistake) {
+        if (Mistake.OF_SERVICE.contains(mistake)) {
+            return planService().selectFault(mistake).stream().toList();
+        }
         Optional<Fault> usual =
                 mistake.premises().stream()
                         .flatMap(premise -> selectFault(premise).stream())
@@ -194,7 +201,8 @@ public final class ProbePlanner {
 
     /// What the goal of the run says about mistakes.
     Probing toProbing() {
-        if (mistakes.isEmpty()) {
+        ServicePlanner service = planService();
+        if (mistakes.isEmpty() && service.listMistakes().isEmpty()) {
             return Probing.NONE;
         }
         ProbePlan probes = scenario.rules().probes();
@@ -234,9 +242,14 @@ public final class ProbePlanner {
         MemberPlanner members = planMembers();
         premises.addAll(retries.listPremises());
         premises.addAll(members.listPremises());
+        premises.addAll(service.listPremises());
         addIf(probes.probesPromises(), Premise.PROBES_PROMISES, premises);
         return new Probing(
-                Stream.of(mistakes, retries.listMistakes(), members.listMistakes())
+                Stream.of(
+                                mistakes,
+                                service.listMistakes(),
+                                retries.listMistakes(),
+                                members.listMistakes())
                         .flatMap(List::stream)
                         .toList(),
                 premises,
@@ -285,6 +298,10 @@ public final class ProbePlanner {
                         ? selectCatchUpStrike(strikes, held, pace).stream().toList()
                         : List.of();
         if (probesStrikes() && pace.chosen() == null) {
+            held.addAll(catchUps);
+            for (Fault fault : planService().listFaultsToHold(knowsLeader())) {
+                held.add(selectFreeStrike(fault, strikes, held, pace));
+            }
             planMembers()
                     .selectMissingFault(strikes)
                     .ifPresent(fault -> {
@@ -326,27 +343,30 @@ public final class ProbePlanner {
         return held;
     }
 
-    /// Selects the strike after which a node must catch up; empty if no requested fault takes a node away. It is the last one that can
-    /// do so and is not held yet, because the held ones show whether the system fails over. If there is none, one is added.
+    /// Selects the strike after which a node must catch up; empty if no requested fault takes a node away. It is a late one, because
+    /// the held ones show whether the system fails over.
     private Optional<Strike> selectCatchUpStrike(
             List<Strike> strikes, List<Strike> held, FaultPace pace) {
-        List<Absence> possible = listAbsences();
-        if (possible.isEmpty()) {
-            return Optional.empty();
-        }
-        Absence best = possible.getFirst();
+        return listAbsences().stream()
+                .findFirst()
+                .map(best -> selectFreeStrike(best.fault(), strikes, held, pace));
+    }
+
+    /// Gives this fault to the last strike that may have it and is not held yet. If there is none, one is added.
+    private Strike selectFreeStrike(
+            Fault fault, List<Strike> strikes, List<Strike> held, FaultPace pace) {
         for (int place = strikes.size() - 1; place >= 0; place--) {
             Strike strike = strikes.get(place);
             if (!held.contains(strike)
                     && strike.moment() == null
                     && strike.course() == null
-                    && mayReplace(strike.fault(), best.fault())) {
-                strikes.set(place, strike.withFault(best.fault()));
-                return Optional.of(strikes.get(place));
+                    && mayReplace(strike.fault(), fault)) {
+                strikes.set(place, strike.withFault(fault));
+                return strikes.get(place);
             }
         }
-        strikes.add(drawLastStrike(best.fault(), strikes, pace));
-        return Optional.of(strikes.getLast());
+        strikes.add(drawLastStrike(fault, strikes, pace));
+        return strikes.getLast();
     }
 
     /// Makes the strike at this place cause the disruption, if need be with the other fault. Returns whether that is possible.

@@ -3,7 +3,6 @@ package dev.ordeal.workloads.mutants;
 import dev.ordeal.checker.reach.Mistake;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// A generated mutant of availability. Its leader needs every node for some operations, where a majority should do.
 record Hang(Affected affected, Reply reply, Onset onset) implements Flaw {
@@ -11,7 +10,8 @@ record Hang(Affected affected, Reply reply, Onset onset) implements Flaw {
 
     enum Affected {
         ALL_OPERATIONS,
-        CHANGES
+        CHANGES,
+        READS
     }
 
     enum Reply {
@@ -41,13 +41,13 @@ record Hang(Affected affected, Reply reply, Onset onset) implements Flaw {
     }
 
     boolean affects(boolean isRead, long term) {
-        return (affected == Affected.ALL_OPERATIONS || !isRead)
+        return (affected == Affected.ALL_OPERATIONS || isRead == (affected == Affected.READS))
                 && (onset == Onset.FROM_THE_START || term > 1);
     }
 
     @Override
-    public @Nullable Mistake mistake() {
-        return null;
+    public Mistake mistake() {
+        return Mistake.STALLS_WITHOUT_NODE;
     }
 
     @Override

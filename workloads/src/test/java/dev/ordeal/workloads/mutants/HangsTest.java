@@ -35,7 +35,10 @@ final class HangsTest {
         MutantRun run =
                 new MutantRun(
                         hang,
-                        hang.workloads().get(number),
+                        // The load of some workloads has hardly any reads.
+                        hang.affected() == Hang.Affected.READS
+                                ? "register"
+                                : hang.workloads().get(number % hang.workloads().size()),
                         hang.faults(),
                         Setting.TWO_SECONDS,
                         number);

@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Numbers the tries, and learns from them by generations. A try depends only on the seed and on earlier generations, so the tries are the
@@ -353,7 +354,7 @@ final class GuidedPlans implements PlanSource {
     /// The mistakes that the tries can test, and whether one of them has had an opportunity for each.
     Map<Mistake, Boolean> testedMistakes() {
         ProbePlanner first = new ProbePlanner(planFirstSurvey());
-        return first.mistakes().stream()
+        return Stream.concat(first.mistakes().stream(), first.planService().listMistakes().stream())
                 .filter(mistake ->
                         first.hasReplicas() || !mistake.premises().contains(Premise.HAS_REPLICAS))
                 .collect(Collectors.toMap(mistake -> mistake, planner.probed::isTested));

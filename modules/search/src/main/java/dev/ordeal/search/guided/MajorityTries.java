@@ -2,13 +2,18 @@ package dev.ordeal.search.guided;
 
 import static dev.ordeal.search.strategy.Window.SECOND;
 
+import dev.ordeal.checker.history.StrikeEffect;
+import dev.ordeal.checker.reach.ServiceCase;
 import dev.ordeal.checker.reach.ServicePromise;
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.coverage.Candidate;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.plan.ServiceFaults;
+import dev.ordeal.workloads.plan.SteadyCourse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -34,9 +39,7 @@ record MajorityTries(Swarm swarm) {
     /// The load before the first fault, and the most that a strike needs beside its elections.
     private static final long CALM_NANOS = 3 * SECOND;
 
-    static final Set<String> ABSENT_KINDS = Set.of("kill", "power", "pause", "partition");
     private static final Set<String> SINGLE_NODES = Set.of("one", "leader", "follower");
-    private static final Set<String> PARTIAL_SHAPES = Set.of("one-way", "bridge");
     private static final Set<String> REMOVALS = Set.of("remove-one", "remove-leader");
 
     /// Whether this try is of this kind. It needs a simulation in which the search may choose how long loads and faults last.
@@ -62,7 +65,9 @@ record MajorityTries(Swarm swarm) {
     Candidate draw(Space space, int nodes, long electionNanos, Rng rng) {
         List<Fault> absences = listAbsences(space, findPromise(nodes).orElseThrow());
         List<Fault> preludes =
-                space.faults(nodes).stream().filter(MajorityTries::isPrelude).toList();
+                space.faults(nodes).stream()
+                        .filter(fault -> isPrelude(fault, space.system().services(nodes).nodes()))
+                        .toList();
         long stallNanos = space.base().cluster().computeStallNanos();
         List<Strike> strikes = new ArrayList<>();
         for (int i = 0; i < ABSENCES; i++) {
@@ -86,19 +91,47 @@ record MajorityTries(Swarm swarm) {
 
     /// Lists the faults of the search during which the other nodes must serve.
     private static List<Fault> listAbsences(Space space, ServicePromise promise) {
+        ServiceFaults promised = new ServiceFaults(promise);
         return space.faults(promise.nodes().size()).stream()
                 .filter(fault ->
-                        (ABSENT_KINDS.contains(fault.kind())
-                                        && SINGLE_NODES.contains(fault.variant()))
-                                || (promise.coversPartialPartitions()
-                                        && PARTIAL_SHAPES.contains(fault.variant()))
-                                || (promise.coversRemovedNodes()
-                                        && REMOVALS.contains(fault.variant())))
+                        SteadyCourse.draw(fault, promised.listNodes())
+                                .filter(course -> mustBeServed(fault, course, promised))
+                                .isPresent())
                 .toList();
     }
 
-    private static boolean isPrelude(Fault fault) {
-        return fault.kind().equals("membership")
-                || (ABSENT_KINDS.contains(fault.kind()) && fault.variant().equals("all"));
+    private static boolean mustBeServed(Fault fault, SteadyCourse course, ServiceFaults promised) {
+        if (course.effects().hasOnly(StrikeEffect.CHANGES_MEMBERS)) {
+            return promised.promise().coversRemovedNodes() && REMOVALS.contains(fault.variant());
+        }
+        return takesNodesAway(course)
+                && promised.classify(course)
+                        .filter(hit ->
+                                hit.kind() != ServiceCase.AWAY
+                                        || SINGLE_NODES.contains(fault.variant()))
+                        .isPresent();
+    }
+
+    /// Whether it cuts nodes off, pauses them, or crashes them. Steps are left out, because they cannot overlap other strikes.
+    static boolean takesNodesAway(SteadyCourse course) {
+        return !course.injection().hasSteps()
+                && course.effects()
+                        .hasOnly(
+                                StrikeEffect.CUTS_LINKS,
+                                StrikeEffect.PAUSES,
+                                StrikeEffect.KILLS,
+                                StrikeEffect.LOSES_UNSYNCED_DATA);
+    }
+
+    private static boolean isPrelude(Fault fault, List<NodeId> nodes) {
+        return SteadyCourse.draw(fault, nodes)
+                .filter(course ->
+                        course.effects()
+                                        .hasOnly(
+                                                StrikeEffect.CHANGES_MEMBERS,
+                                                StrikeEffect.TRANSFERS_LEADERSHIP,
+                                                StrikeEffect.VARIES)
+                                || (takesNodesAway(course) && fault.variant().equals("all")))
+                .isPresent();
     }
 }

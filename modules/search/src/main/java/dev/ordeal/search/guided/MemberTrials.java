@@ -1,6 +1,5 @@
 package dev.ordeal.search.guided;
 
-import static dev.ordeal.search.guided.MajorityTries.ABSENT_KINDS;
 import static dev.ordeal.search.strategy.Window.MILLI;
 
 import dev.ordeal.nemesis.NodeId;
@@ -9,10 +8,11 @@ import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.strategy.MemberChanges;
+import dev.ordeal.workloads.plan.SteadyCourse;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
+import java.util.function.Predicate;
 
 /// Draws the strikes with which [a try for bare majorities][MajorityTries] tests transfers of leadership and a smaller set of voters.
 ///
@@ -25,7 +25,6 @@ record MemberTrials(Space space, int nodeCount, long electionNanos, long maxNano
     static final long SPACING_NANOS = 200 * MILLI;
 
     private static final int ELECTIONS = 4;
-    private static final Set<String> CRASH_KINDS = Set.of("kill", "power");
 
     /// Empty if the search cannot change the members or the leader.
     List<Strike> draw(long fromNanos) {
@@ -47,7 +46,7 @@ record MemberTrials(Space space, int nodeCount, long electionNanos, long maxNano
 
     /// Draws a transfer to a node that is away. The leader must give it up, and serve again.
     private List<Strike> drawFailingTransfer(long atNanos) {
-        List<Fault> absences = select(ABSENT_KINDS, "one");
+        List<Fault> absences = selectAbsences("one");
         if (absences.isEmpty()) {
             return List.of();
         }
@@ -74,13 +73,13 @@ record MemberTrials(Space space, int nodeCount, long electionNanos, long maxNano
 
         // A node without a vote needs a majority of the voters, so these must be back at once.
         long at = atNanos + MILLI;
-        List<Fault> restarts = new ArrayList<>(select(CRASH_KINDS, "leader"));
-        restarts.addAll(select(CRASH_KINDS, "all"));
+        List<Fault> restarts = new ArrayList<>(selectCrashes("leader"));
+        restarts.addAll(selectCrashes("all"));
         for (int i = 0; i < ELECTIONS && !restarts.isEmpty(); i++) {
             strikes.add(new Strike(0, at, MILLI, rng.oneOf(restarts), rng.seed()));
         }
 
-        List<Fault> absences = select(ABSENT_KINDS, "one");
+        List<Fault> absences = selectAbsences("one");
         if (absences.isEmpty()) {
             return strikes;
         }
@@ -89,11 +88,11 @@ record MemberTrials(Space space, int nodeCount, long electionNanos, long maxNano
             strikes.add(strikeAt(node, rng.oneOf(absences), at, maxNanos));
         }
         at += MILLI;
-        List<Fault> crashes = select(CRASH_KINDS, "one");
+        List<Fault> crashes = selectCrashes("one");
         if (!crashes.isEmpty()) {
             strikes.add(strikeAt(nodes.getLast(), rng.oneOf(crashes), at, MILLI));
         }
-        List<Fault> ofLeader = select(ABSENT_KINDS, "leader");
+        List<Fault> ofLeader = selectAbsences("leader");
         if (nodeCount - leaving.size() >= 3 && !ofLeader.isEmpty()) {
             strikes.add(new Strike(0, at, maxNanos, rng.oneOf(ofLeader), rng.seed()));
         }
@@ -104,9 +103,20 @@ record MemberTrials(Space space, int nodeCount, long electionNanos, long maxNano
         return space.system().services(nodeCount).nodes();
     }
 
-    private List<Fault> select(Set<String> kinds, String variant) {
+    private List<Fault> selectAbsences(String variant) {
+        return select(variant, MajorityTries::takesNodesAway);
+    }
+
+    private List<Fault> selectCrashes(String variant) {
+        return select(
+                variant,
+                course -> MajorityTries.takesNodesAway(course) && course.effects().crashes());
+    }
+
+    private List<Fault> select(String variant, Predicate<SteadyCourse> isWanted) {
         return space.faults(nodeCount).stream()
-                .filter(fault -> kinds.contains(fault.kind()) && fault.variant().equals(variant))
+                .filter(fault -> fault.variant().equals(variant))
+                .filter(fault -> SteadyCourse.draw(fault, listNodes()).filter(isWanted).isPresent())
                 .toList();
     }
 

@@ -7,7 +7,6 @@ import dev.ordeal.checker.reach.ProbeEvents;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Course;
-import dev.ordeal.nemesis.fault.DefinedFault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Disruptions;
 import dev.ordeal.workloads.plan.Extension;
@@ -42,6 +41,7 @@ final class StrikeProbes implements StrikeProber {
     private final Isolations isolations;
     private final Crashes crashes;
     private final CatchUpProbe catchUp;
+    private final ServiceProbes service;
     private final RetryProbe retries;
     private final MemberProbe members;
     private final StrikeQueue queue = new StrikeQueue();
@@ -88,6 +88,7 @@ final class StrikeProbes implements StrikeProber {
                         strikes,
                         isolations,
                         spec.seed());
+        this.service = new ServiceProbes(spec, planner, cluster, calls, recovery, load);
         this.catchUp =
                 new CatchUpProbe(
                         scenario,
@@ -178,6 +179,9 @@ final class StrikeProbes implements StrikeProber {
         if (plan.catchesUpAfter(strike)) {
             return catchUp.aim(strike, drawn, leader);
         }
+        if (isOnlyForService(strike)) {
+            return service.aim(strike, drawn, leader);
+        }
         boolean hasLaterStrike =
                 planned.stream()
                         .filter(other ->
@@ -190,6 +194,14 @@ final class StrikeProbes implements StrikeProber {
         return isolations.choice.aim(strike, drawn, leader, hasLaterStrike);
     }
 
+    /// Whether a strike is held until the other nodes serve, although it isolates nobody.
+    private boolean isOnlyForService(Strike strike) {
+        return isHeld(strike)
+                && plan.awaitsFailover()
+                && !disruptions.canIsolate(strike.fault())
+                && service.canProbe(strike.fault());
+    }
+
     @Override
     public StrikeProbe attachTo(Strike strike, Course course, Optional<NodeId> leader) {
         if (plan.catchesUpAfter(strike)) {
@@ -199,6 +211,11 @@ final class StrikeProbes implements StrikeProber {
                                     catchUp.newProbe(turns.begin(strike, plan), absence),
                                     absence.away(),
                                     leader))
+                    .orElse(StrikeProbe.NONE);
+        }
+        if (isOnlyForService(strike)) {
+            return service.classify(strike, course)
+                    .map(hit -> service.newProbe(turns.begin(strike, plan), hit))
                     .orElse(StrikeProbe.NONE);
         }
         boolean isHeld = isHeld(strike);
@@ -213,7 +230,7 @@ final class StrikeProbes implements StrikeProber {
                 || !(isReady || isHeld)) {
             return StrikeProbe.NONE;
         }
-        if (strike.fault() instanceof DefinedFault) {
+        if (course.steps().getFirst().injection().hasSteps()) {
             recorder.annotate(now -> ProbeEvents.disrupts(now, strike.id(), disruption));
         }
         ProbeTurns.Turn turn = turns.begin(strike, plan);

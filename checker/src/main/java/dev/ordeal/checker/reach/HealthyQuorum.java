@@ -1,9 +1,8 @@
-package dev.ordeal.checker.progress;
+package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.events.MemberRequest.Role;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
-import dev.ordeal.checker.progress.Disturbance.Kind;
-import dev.ordeal.checker.reach.ServicePromise;
+import dev.ordeal.checker.reach.Disturbance.Kind;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -17,12 +16,16 @@ import java.util.TreeMap;
 ///
 /// @param reachable the members, and the other nodes that may be the leader and are not cut off from them
 /// @param others the state of each other node, such as `paused`
-record Quorum(List<String> members, List<String> reachable, SortedMap<String, String> others) {
+public record HealthyQuorum(
+        List<String> members, List<String> reachable, SortedMap<String, String> others) {
+    private static final String REMOVED = "removed and ";
+    private static final String RUNNING = "running";
     private static final Map<Kind, String> STATES =
             Map.of(Kind.PAUSED, "paused", Kind.DOWN, "down");
 
     /// Finds the quorum that must serve under these disturbances; empty if the promise does not cover them.
-    static Optional<Quorum> find(ServicePromise promise, Voters voters, List<Disturbance> inForce) {
+    static Optional<HealthyQuorum> find(
+            ServicePromise promise, Voters voters, List<Disturbance> inForce) {
         SortedMap<String, String> others = new TreeMap<>();
         Set<Direction> cut = new HashSet<>();
         for (Disturbance disturbance : inForce) {
@@ -59,7 +62,7 @@ record Quorum(List<String> members, List<String> reachable, SortedMap<String, St
                     || (voters.mayDisrupt(node) && !promise.coversRemovedNodes())) {
                 return Optional.empty();
             }
-            others.put(node, cutDirections > 0 ? "partly cut off" : "running");
+            others.put(node, cutDirections > 0 ? "partly cut off" : RUNNING);
             if (cutDirections == 0) {
                 connected.add(node);
             }
@@ -75,7 +78,14 @@ record Quorum(List<String> members, List<String> reachable, SortedMap<String, St
         boolean isPromised =
                 members.size() > absentVoters
                         && (!needsMoreThanMajority || members.size() >= promise.quorum());
-        return isPromised ? Optional.of(new Quorum(members, reachable, others)) : Optional.empty();
+        return isPromised
+                ? Optional.of(new HealthyQuorum(members, reachable, others))
+                : Optional.empty();
+    }
+
+    /// Whether a node that was removed from the members runs beside them.
+    boolean hasRunningRemovedNode() {
+        return others.containsValue(REMOVED + RUNNING);
     }
 
     private static boolean mayVote(String node, Voters voters) {
@@ -90,7 +100,7 @@ record Quorum(List<String> members, List<String> reachable, SortedMap<String, St
         if (voters.isCertainly(node, Role.VOTER)) {
             return "";
         }
-        return voters.isCertainly(node, Role.LEARNER) ? "a learner and " : "removed and ";
+        return voters.isCertainly(node, Role.LEARNER) ? "a learner and " : REMOVED;
     }
 
     /// Extends a set of nodes that all reach each other by as many of the candidates as possible.

@@ -1,9 +1,8 @@
-package dev.ordeal.checker.progress;
+package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.events.MemberRequest;
 import dev.ordeal.checker.events.MemberRequest.Role;
 import dev.ordeal.checker.events.MembersSeen;
-import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,10 +32,10 @@ final class Voters {
     private final NavigableMap<Long, List<Runnable>> changes = new TreeMap<>();
 
     /// @param nodes the voters at the beginning
-    Voters(List<String> nodes, History history) {
+    Voters(List<String> nodes, List<NemesisEvent> events) {
         nodes.forEach(node -> listed.put(node, Role.VOTER));
         Map<String, Role> latest = new TreeMap<>(listed);
-        for (NemesisEvent event : history.nemesis()) {
+        for (NemesisEvent event : events) {
             MemberRequest.of(event)
                     .filter(request -> request.role() != Role.LEADER)
                     .ifPresent(request ->

@@ -1,4 +1,4 @@
-package dev.ordeal.checker.progress;
+package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.events.MemberRequest;
 import dev.ordeal.checker.failure.Excuse;
@@ -8,8 +8,7 @@ import dev.ordeal.checker.history.NemesisEvent.FaultLifted;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
 import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.checker.history.StrikeEffects;
-import dev.ordeal.checker.progress.Disturbance.Kind;
-import dev.ordeal.checker.reach.StrikeRecord;
+import dev.ordeal.checker.reach.Disturbance.Kind;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -56,7 +55,11 @@ final class Disturbances {
 
     private void addStrike(StrikeRecord strike) {
         StrikeEffects effects = strike.effects();
-        if (mayLast(effects)) {
+        boolean hasUnfollowedChange =
+                effects.has(StrikeEffect.CHANGES_MEMBERS)
+                        && effects.has(StrikeEffect.VARIES)
+                        && !followsMembers;
+        if (hasUnfollowedChange || mayLast(effects)) {
             firstLastingFaultNanos = Math.min(firstLastingFaultNanos, strike.beganNanos());
             all.add(Disturbance.unclear(strike.beganNanos(), Long.MAX_VALUE));
         } else if (effects.hasAny(
@@ -72,12 +75,9 @@ final class Disturbances {
     }
 
     /// Whether a node may lack its data or its vote for good after such a strike, or refuse to go on until it is restarted.
-    private boolean mayLast(StrikeEffects effects) {
-        boolean hasUnfollowedChange =
-                effects.has(StrikeEffect.CHANGES_MEMBERS)
-                        && (effects.has(StrikeEffect.KILLS)
-                                || (effects.has(StrikeEffect.VARIES) && !followsMembers));
-        return hasUnfollowedChange || effects.all().stream().anyMatch(Disturbances::mayLast);
+    static boolean mayLast(StrikeEffects effects) {
+        return (effects.has(StrikeEffect.CHANGES_MEMBERS) && effects.endsProcess())
+                || effects.all().stream().anyMatch(Disturbances::mayLast);
     }
 
     private static boolean mayLast(StrikeEffect effect) {

@@ -1,4 +1,4 @@
-package dev.ordeal.checker.progress;
+package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.StrikeEffect;

@@ -1,13 +1,10 @@
-package dev.ordeal.checker.progress;
+package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.NemesisEvent.LiftProbed;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.StrikeEffect;
-import dev.ordeal.checker.reach.Refusals;
-import dev.ordeal.checker.reach.StrikeImpact;
-import dev.ordeal.checker.reach.StrikeRecord;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
