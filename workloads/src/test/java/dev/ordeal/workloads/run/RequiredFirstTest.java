@@ -23,6 +23,7 @@ import dev.ordeal.workloads.plan.TestSpec;
 import dev.ordeal.workloads.sim.Simulation;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -105,6 +106,7 @@ class RequiredFirstTest {
 
     @ParameterizedTest
     @EnumSource(names = {"PROCESS", "VIRTUAL"})
+    @Tag("nightly")
     void slowRestartsLeaveTimeOnlyForTheRequiredStrikes(ClusterKind cluster) {
         Scenario plan = plan(cluster, "kill,pause", 1);
 
@@ -116,6 +118,19 @@ class RequiredFirstTest {
                 .filteredOn(strike -> !new RequiredStrikes(plan).includes(strike))
                 .isEmpty();
         assertThat(Reach.of(run.history).orElseThrow().findMissedFaults()).isEmpty();
+    }
+
+    @Test
+    @Tag("nightly")
+    void eachRequiredStrikeHasItsOwnTimeLimit() {
+        Scenario plan = plan(ClusterKind.VIRTUAL, "kill:all", 1);
+
+        Run run = run(plan, 700 * SECOND);
+
+        assertThat(run.lastedNanos()).isGreaterThan(1_300 * SECOND);
+        assertThat(listIds(run.made)).isEqualTo(listIds(listRequired(plan)));
+        assertThat(run.history.nemesis(LoadEnded.class))
+                .allMatch(load -> load.reason().equals(LoadEnded.LATE));
     }
 
     @Test
@@ -139,6 +154,7 @@ class RequiredFirstTest {
     }
 
     @Test
+    @Tag("nightly")
     void anExtensionGivesOptionalStrikesNoMoreTime() {
         Scenario plan = plan(ClusterKind.VIRTUAL, "kill:all", 1);
         Extension more =

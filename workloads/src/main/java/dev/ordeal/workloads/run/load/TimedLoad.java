@@ -1,7 +1,6 @@
 package dev.ordeal.workloads.run.load;
 
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
-import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Wait;
@@ -29,7 +28,7 @@ final class TimedLoad implements Load {
     /// probes does not count.
     private static final long MAX_LATENESS_NANOS = 60_000_000_000L;
 
-    /// The required strikes may take as long as this many starts of a node. Each of their steps has a limit of its own, too.
+    /// A required strike may take as long as this many starts of a node. Each of its steps has a limit of its own, too.
     private static final int MAX_RESTARTS = 20;
 
     private final Scenario scenario;
@@ -82,22 +81,23 @@ final class TimedLoad implements Load {
         if (cluster.isExact() || !decideToContinue()) {
             timetable.finish(LoadEnded.ON_TIME);
         } else {
-            long sinceNanos = time.nanos();
-            var _ = timetable.waits().track(() -> describeWait(sinceNanos), time.over());
+            var _ = timetable.waits().track(this::describeWait, time.over());
             extend(1);
         }
     }
 
     /// Returns what the load is waiting for, now that its time is up.
-    private Wait describeWait(long sinceNanos) {
+    private Wait describeWait() {
         if (order == null || order.countPending() == 0) {
             return new Wait("the load to finish", time.nanos(), Wait.NO_LIMIT);
         }
         // A simulated load may have some of its time left, and the line then shows only that.
         return new Wait(
-                Plural.of(order.countPending(), "required fault"),
+                order.countPending() == 1
+                        ? "the last required fault"
+                        : "the next of %s required faults".formatted(order.countPending()),
                 time.nanos(),
-                sinceNanos + computeMaxExcessNanos());
+                computeDeadlineNanos(order));
     }
 
     /// Sends further operations, one extension after the other, until no more are needed.
@@ -139,18 +139,19 @@ final class TimedLoad implements Load {
     }
 
     private boolean awaitsRequiredStrikes(RequiredFirst required) {
-        return (required.countPending() > 0 || required.measureLeftNanos() > 0)
-                && timetable.exceededNanos() < computeMaxExcessNanos();
+        return (required.countPending() > 0 || required.measureLeftNanos() > 0) && !isTooSlow();
     }
 
     private boolean isTooSlow() {
-        return order != null && timetable.exceededNanos() >= computeMaxExcessNanos();
+        return order != null && time.nanos() >= computeDeadlineNanos(order);
     }
 
-    /// Returns by how much the required strikes may prolong the load.
-    private long computeMaxExcessNanos() {
+    /// Returns the time at which the load stops waiting for its next required strike.
+    private long computeDeadlineNanos(RequiredFirst required) {
+        long plannedEndNanos = timetable.startedNanos() + spec.time().toNanos();
         Duration startTimeout = scenario.rules().waits().startTimeout();
-        return MAX_RESTARTS * Math.max(startTimeout.toNanos(), ClusterSpec.START_TIMEOUT.toNanos());
+        long startNanos = Math.max(startTimeout.toNanos(), ClusterSpec.START_TIMEOUT.toNanos());
+        return Math.max(plannedEndNanos, required.lastLiftedNanos()) + MAX_RESTARTS * startNanos;
     }
 
     private boolean makesUpForLateStrikes() {

@@ -37,6 +37,8 @@ public final class RequiredFirst implements StrikeOrder {
     /// By the id of the strike, in the order of the plan.
     private final Map<Integer, Pending> pending = new LinkedHashMap<>();
 
+    private long lastLiftedNanos;
+
     /// Create it when the load begins.
     public RequiredFirst(Scenario scenario, RecoveryWait recovery, LoadTime load) {
         this.planned = scenario.plan().strikes();
@@ -46,6 +48,7 @@ public final class RequiredFirst implements StrikeOrder {
         this.recovery = recovery;
         this.load = load;
         this.startedNanos = load.nanos();
+        this.lastLiftedNanos = startedNanos;
         RequiredStrikes required = new RequiredStrikes(scenario);
         // A replay on a slower machine must not lose strikes that its original had. A simulation
         // drops the same ones each time.
@@ -68,6 +71,11 @@ public final class RequiredFirst implements StrikeOrder {
     /// Returns how much of the planned load is left; negative if its time is up.
     public long measureLeftNanos() {
         return plannedNanos - measureUsedNanos();
+    }
+
+    /// When the last required strike was lifted, or the load began if none was.
+    public long lastLiftedNanos() {
+        return lastLiftedNanos;
     }
 
     /// The number of required strikes that the load still waits for.
@@ -115,6 +123,7 @@ public final class RequiredFirst implements StrikeOrder {
         if (over == null) {
             return;
         }
+        lastLiftedNanos = load.nanos();
         long patienceNanos = recovery.awaitsOverdue() ? Reach.FAILOVER_NANOS : 0;
         LoadTime patience = new LoadTime(load.scheduler(), load.waitFor(patienceNanos));
         CompletableFuture<Void> answered =
