@@ -88,7 +88,7 @@ final class InsideRun {
     /// In every run, also if nobody watches: a run must make the same steps either way.
     private static void tellProgress(EventLoop loop, Runner runner, LiveCluster nodes) {
         Progress progress = runner.progress();
-        boolean awaitsNodes = progress.phase() == RunPhase.START || nodes.waitsFor().isPresent();
+        boolean awaitsNodes = progress.phase() == RunPhase.START || nodes.findWait().isPresent();
         System.out.println(PROGRESS + loop.nanos() + " " + awaitsNodes + " " + progress.inWords());
         Runnable next = () -> tellProgress(loop, runner, nodes);
         if (nodes.sleepsWhenIdle()) {

@@ -15,7 +15,6 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.cluster.Wait;
-import dev.ordeal.nemesis.cluster.live.LiveCluster;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.clients.Clients;
@@ -340,12 +339,6 @@ public final class Runner {
         return !images.isDone();
     }
 
-    private Optional<Wait> findWaitOfCluster() {
-        return cluster instanceof LiveCluster live
-                ? live.waitsFor().map(what -> new Wait(what, 0, Wait.NO_LIMIT))
-                : cluster.findWait();
-    }
-
     /// The current state of the run, for the progress line.
     public Progress progress() {
         RunPhase phase = recorder.phase();
@@ -353,7 +346,7 @@ public final class Runner {
                 new Progress.Stage(
                         phase,
                         phase == RunPhase.LOAD ? timetable.measureLeftNanos() : 0,
-                        findWaitOfCluster().or(readiness.waits()::findCurrent),
+                        cluster.findWait().or(readiness.waits()::findCurrent),
                         scheduler.nanos()),
                 new Progress.Counts(clients.ok, clients.failed, clients.unknown),
                 load.faultsInForce(),

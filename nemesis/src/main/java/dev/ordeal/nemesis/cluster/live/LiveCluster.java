@@ -4,6 +4,7 @@ import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.checker.history.Incident;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
+import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Client;
@@ -25,6 +26,7 @@ import dev.ordeal.nemesis.cluster.Scheduler;
 import dev.ordeal.nemesis.cluster.Supervisor;
 import dev.ordeal.nemesis.cluster.TestTemplates;
 import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.cluster.Wait;
 import dev.ordeal.nemesis.cluster.Workers;
 import dev.ordeal.nemesis.cluster.disks.Damage;
 import dev.ordeal.nemesis.cluster.supervision.ContainerStart;
@@ -108,6 +110,9 @@ public final class LiveCluster implements Cluster {
     private final StatusReader statuses;
     private final CompletableFuture<String> flood = new CompletableFuture<>();
     private volatile Optional<String> setupFailure = Optional.empty();
+
+    /// The time limit of the setup; null unless that is under way.
+    private volatile @Nullable StartPatience setupLimit;
 
     /// Called on the scheduler's thread.
     private Consumer<NodeFailed> onFailure = failure -> {};
@@ -349,6 +354,15 @@ public final class LiveCluster implements Cluster {
     /// Lets the system prepare itself, repeatedly, because there may be no leader yet.
     private @Nullable Void prepareSystem() throws InterruptedException {
         StartPatience patience = lives.patience(nodes());
+        setupLimit = patience;
+        try {
+            return prepareSystem(patience);
+        } finally {
+            setupLimit = null;
+        }
+    }
+
+    private @Nullable Void prepareSystem(StartPatience patience) throws InterruptedException {
         List<NodeId> serving =
                 spec.services().clientNodes().stream()
                         .filter(node -> serves(node, TestedSystem.SETUP))
@@ -369,17 +383,16 @@ public final class LiveCluster implements Cluster {
             } catch (InterruptedException | ClusterException e) {
                 throw e;
             } catch (Exception e) {
+                String error = String.valueOf(e instanceof IOException ? e.getMessage() : e);
+                patience.noteFailure(error);
+                setupFailure = Optional.of("the setup, which fails with " + Printable.line(error));
                 if (System.nanoTime() > untilNanos || patience.isOver(System.nanoTime())) {
                     throw new ClusterException(
                             "%s cannot be prepared through %s: %s"
-                                    .formatted(
-                                            spec.system().name(),
-                                            node,
-                                            e instanceof IOException ? e.getMessage() : e),
+                                    .formatted(spec.system().name(), node, error),
                             e);
                 }
             }
-            setupFailure = Optional.of("attempt " + (attempt + 2) + " of setup");
             Thread.sleep(setupPause(attempt));
         }
     }
@@ -389,13 +402,18 @@ public final class LiveCluster implements Cluster {
         return Duration.ofMillis(Math.clamp(25L * (attempt - 40), 50, 2_000));
     }
 
-    /// What the cluster waits for at the moment, in words for the user.
-    public Optional<String> waitsFor() {
-        String starting =
-                lives.awaited().stream().map(NodeId::name).collect(Collectors.joining(", "));
-        return starting.isEmpty()
-                ? spec.system().waitsFor().or(() -> setupFailure)
-                : Optional.of(starting + " to serve");
+    @Override
+    public Optional<Wait> findWait() {
+        return lives.findWait().or(() -> Optional.ofNullable(setupLimit).map(this::toSetupWait));
+    }
+
+    private Wait toSetupWait(StartPatience limit) {
+        return limit.toWait(spec.system().waitsFor().or(() -> setupFailure).orElse("the setup"));
+    }
+
+    @Override
+    public Set<NodeId> failed() {
+        return nodes().stream().filter(lives::isGone).collect(Collectors.toSet());
     }
 
     /// Starts one more node, or one that was there before, with its data. It must then be added to the members by the system's own means.

@@ -126,10 +126,6 @@ public final class NodeLives {
         }
     }
 
-    public List<NodeId> awaited() {
-        return starting.keySet().stream().sorted().toList();
-    }
-
     /// Returns the wait for the nodes that do not serve yet, with the latest of their limits; empty if there are none.
     public Optional<Wait> findWait() {
         Map<NodeId, StartPatience> current = new TreeMap<>(limits);
