@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -166,14 +165,19 @@ final class Incarnation implements Host {
 
     /// Of the ticks during a pause only one remains.
     void goOn() {
+        // A node may take all its input before it answers, so the other arrivals get a later step.
+        List<Arrival> deferred = new ArrayList<>();
         if (cluster.servesClientsFirstOnResume) {
-            inbox.sort(Comparator.comparing(arrival -> !(arrival instanceof Request)));
+            inbox.stream().filter(arrival -> !(arrival instanceof Request)).forEach(deferred::add);
+            inbox.removeIf(arrival -> !(arrival instanceof Request));
         }
         tickAt = Math.max(tickAt, cluster.time.nanos());
         wake();
         while (!ended && !whilePaused.isEmpty()) {
             whilePaused.remove().run();
         }
+        takeIn();
+        inbox.addAll(deferred);
         takeIn();
     }
 

@@ -9,6 +9,9 @@ import org.jspecify.annotations.Nullable;
 public enum Mutant implements Flaw {
     NONE(null, "", ""),
 
+    /// Correct, too: the leader answers reads from its own state while it holds a lease (thesis §6.4.1).
+    READS_BY_LEASE(null, "", ""),
+
     READ_RETURNS_PREVIOUS(Mistake.STALE_READ, "none", Names.LINEARIZABLE),
     FOLLOWER_READS_LOCALLY(Mistake.STALE_READ, "none", "register"),
     PAUSED_LEADER_READS_LOCALLY(Mistake.DEPOSED_READ, "pause", "register"),

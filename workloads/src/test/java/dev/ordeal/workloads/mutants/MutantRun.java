@@ -87,12 +87,7 @@ record MutantRun(Flaw mutant, String workload, String faults, Setting setting, l
                         .workload(named)
                         .faults(requested)
                         .seed(seed)
-                        .nodes(
-                                switch (setting) {
-                                    case THREE_NODES -> 3;
-                                    case FOUR_NODES -> 4;
-                                    default -> 5;
-                                })
+                        .nodes(countNodes())
                         .time(Duration.ofSeconds(setting == Setting.TWO_SECONDS ? 2 : 30))
                         .clients(
                                 setting != Setting.ONE_CLIENT
@@ -120,6 +115,17 @@ record MutantRun(Flaw mutant, String workload, String faults, Setting setting, l
         Scenario scenario =
                 Goals.requesting(requested, Scenario.of(planted, Simulation.calm(planted)));
         return new ProbePlanner(scenario).addProbes(FaultPace.USUAL, setting == Setting.FIXED_KEYS);
+    }
+
+    private int countNodes() {
+        if (mutant.nodes() > 0) {
+            return mutant.nodes();
+        }
+        return switch (setting) {
+            case THREE_NODES -> 3;
+            case FOUR_NODES -> 4;
+            default -> 5;
+        };
     }
 
     /// Makes the run with a load of two seconds and without the load's own operations, so that only probes can find a mutant.

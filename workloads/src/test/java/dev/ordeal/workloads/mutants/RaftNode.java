@@ -35,6 +35,9 @@ final class RaftNode implements SimulatedNode {
     /// A follower that lacks more committed entries than this gets a snapshot.
     private static final int KEPT_ENTRIES = 50;
 
+    /// A node that has stored a snapshot replaces it by one of its own after so many further entries.
+    private static final int CHECKPOINT_ENTRIES = 20;
+
     /// @param operation null for the first entry of a leader
     /// @param result what the client gets in place of the outcome; null: the outcome
     /// @param id the number of the operation; null if it has none
@@ -53,6 +56,9 @@ final class RaftNode implements SimulatedNode {
     private record Vote(long term, @Nullable NodeId candidate) {}
 
     private record Stored(int after, List<Entry> entries) {}
+
+    /// The state after so many entries, from which a node restarts. Only a [SnapshotLoss] on disk stores it.
+    private record Checkpoint(int length, StoreData data) {}
 
     private record RequestVote(long term, int length, long lastTerm) {}
 
@@ -96,6 +102,10 @@ final class RaftNode implements SimulatedNode {
     private final Map<NodeId, Integer> matched = new HashMap<>();
     private final Map<NodeId, Integer> next = new HashMap<>();
     private final Map<NodeId, Long> repliedNanos = new HashMap<>();
+
+    /// When the latest message was sent that each follower has answered in the sender's term.
+    private final Map<NodeId, Long> confirmedNanos = new HashMap<>();
+
     private final Set<NodeId> votes = new HashSet<>();
 
     /// What must wait until the journal is synced.
@@ -107,6 +117,9 @@ final class RaftNode implements SimulatedNode {
 
     /// Whether the journal has a record that must be on disk before the node sends anything.
     private boolean mustSync;
+
+    /// The length of the log at which the node stores its next [Checkpoint].
+    private int checkpointDue = Integer.MAX_VALUE;
 
     private long heardNanos;
     private long dueNanos;
@@ -142,6 +155,11 @@ final class RaftNode implements SimulatedNode {
     }
 
     private void replay(Object record) {
+        if (record instanceof Checkpoint(int length, StoreData stored)) {
+            data.restore(stored);
+            commit = length;
+            return;
+        }
         if (record instanceof Stored(int after, List<Entry> entries)) {
             log.subList(after, log.size()).clear();
             // The entries up to the commit are the same as before, or a snapshot stands for them.
@@ -165,6 +183,9 @@ final class RaftNode implements SimulatedNode {
 
     /// Whether a mutant leaves this record to the next one that it persists.
     private boolean isPersistedLate(Object record) {
+        if (variant.flaw() instanceof LateCopy late) {
+            return record instanceof Stored && leads() == late.isOfLeader();
+        }
         return shortcut != null
                 && !shortcut.isOfLeader()
                 && !shortcut.isOfFollower()
@@ -228,6 +249,7 @@ final class RaftNode implements SimulatedNode {
 
     private void send(Host.Peer peer, Object message, Consumer<Reply> onReply) {
         long term = vote.term;
+        long sentNanos = now();
         outbox.add(() ->
                 peer.send(
                         message,
@@ -236,16 +258,16 @@ final class RaftNode implements SimulatedNode {
                             observe(reply.term);
                             repliedNanos.put(peer.node(), now());
                             if (vote.term == term) {
+                                if (message instanceof Append) {
+                                    confirmedNanos.merge(peer.node(), sentNanos, Math::max);
+                                }
                                 onReply.accept(reply);
                             }
                         }));
     }
 
     private void countVote(NodeId voter, Reply reply) {
-        if (reply.isYes
-                && votes.add(voter)
-                && leader == null
-                && 2 * votes.size() > host.peers().size() + 1) {
+        if (reply.isYes && votes.add(voter) && leader == null && votes.size() >= countQuorum()) {
             leader = host.id();
             matched.clear();
             host.peers().forEach(peer -> next.put(peer.node(), log.size()));
@@ -254,6 +276,11 @@ final class RaftNode implements SimulatedNode {
             propose(new Entry(vote.term, null, now() + logTimeOffset, null, null, null));
             sessions.noteElected();
         }
+    }
+
+    private int countQuorum() {
+        int nodes = host.peers().size() + 1;
+        return variant.flaw() instanceof HalfQuorum ? nodes / 2 : nodes / 2 + 1;
     }
 
     private void propose(Entry entry) {
@@ -285,7 +312,7 @@ final class RaftNode implements SimulatedNode {
         List<Integer> lengths = new ArrayList<>(List.of(log.size()));
         host.peers().forEach(peer -> lengths.add(matched.getOrDefault(peer.node(), 0)));
         lengths.sort(null);
-        int stored = lengths.get((lengths.size() - 1) / 2);
+        int stored = lengths.get(lengths.size() - countQuorum());
         if (leads() && termAt(stored) == vote.term) {
             applyUpTo(stored);
         }
@@ -331,6 +358,9 @@ final class RaftNode implements SimulatedNode {
     }
 
     private Reply vote(NodeId candidate, RequestVote request) {
+        if (mutant == Mutant.READS_BY_LEASE && now() - heardNanos < variant.electionNanos()) {
+            return new Reply(vote.term, false, 0);
+        }
         observe(request.term);
         long lastTerm = termAt(log.size());
         boolean grants =
@@ -343,6 +373,20 @@ final class RaftNode implements SimulatedNode {
             resetTimer();
         }
         return new Reply(vote.term, grants, 0);
+    }
+
+    private void keepDamaged(StoreData snapshot, boolean isOnDisk) {
+        if (isOnDisk) {
+            storeCheckpoint(snapshot);
+            checkpointDue = commit + CHECKPOINT_ENTRIES;
+        } else {
+            data.restore(snapshot);
+        }
+    }
+
+    private void storeCheckpoint(StoreData state) {
+        journal.add(new Checkpoint(commit, state));
+        mustSync = true;
     }
 
     private Reply append(NodeId sender, Append append) {
@@ -365,7 +409,11 @@ final class RaftNode implements SimulatedNode {
             store(new Stored(append.after, append.entries));
         }
         if (append.snapshot != null && append.commit > commit) {
+            StoreData old = data.copy();
             install(append.snapshot, append.commit);
+            if (variant.flaw() instanceof SnapshotLoss loss) {
+                keepDamaged(loss.damage(data, old), loss.isOnDisk());
+            }
         }
         applyUpTo(Math.min(append.commit, end));
         return new Reply(vote.term, true, end);
@@ -388,6 +436,8 @@ final class RaftNode implements SimulatedNode {
         OperationId id = request instanceof Numbered numbered ? numbered.id() : null;
         if (answersAlone(operation)) {
             client.accept(data.apply(operation, now()));
+        } else if (variant.flaw() instanceof Fallback fallback && fallsBack(fallback, operation)) {
+            client.accept(predict(operation));
         } else if (shortcut != null && takesShortcut(shortcut, operation)) {
             answerAlone(shortcut, operation, client);
         } else if (variant.flaw() instanceof Hang hang && hangs(hang, operation)) {
@@ -430,8 +480,26 @@ final class RaftNode implements SimulatedNode {
             case FOLLOWER_READS_LOCALLY -> operation.reads() && !leads() && commit > 0;
             case PAUSED_LEADER_READS_LOCALLY ->
                     operation.reads() && leads() && termAt(commit) == vote.term;
+            case READS_BY_LEASE ->
+                    operation.reads() && leads() && termAt(commit) == vote.term && holdsLease();
             default -> false;
         };
+    }
+
+    /// Whether a majority will refuse its votes for a while yet, because it has heard from this leader.
+    private boolean holdsLease() {
+        long sinceNanos = now() - variant.electionNanos() / 10 * 9;
+        return 1 + confirmedNanos.values().stream().filter(sent -> sent > sinceNanos).count()
+                >= countQuorum();
+    }
+
+    private boolean fallsBack(Fallback fallback, Operation operation) {
+        long lonelyNanos = Math.max(LONELY_NANOS, variant.electionNanos());
+        long reached =
+                repliedNanos.values().stream().filter(at -> now() - at < lonelyNanos).count();
+        return (leads() ? termAt(commit) == vote.term : commit > 0)
+                && measureIsolation() > lonelyNanos
+                && fallback.applies(operation, leads(), measureIsolation(), reached);
     }
 
     private void lead(Operation operation, @Nullable OperationId id, Consumer<Object> client) {
@@ -553,6 +621,10 @@ final class RaftNode implements SimulatedNode {
 
     @Override
     public void settle() throws IOException {
+        if (commit >= checkpointDue) {
+            checkpointDue = Integer.MAX_VALUE;
+            storeCheckpoint(data.copy());
+        }
         int count = journal.records().size();
         if (awaitsSync()) {
             journal.write(count);
@@ -568,7 +640,7 @@ final class RaftNode implements SimulatedNode {
 
     /// Leaves the last records unwritten, or all records unsynced.
     private void persistLate(int count) throws IOException {
-        if (shortcut != null && shortcut.mistake() == Mistake.UNWRITTEN_WRITE) {
+        if (mutant == Mutant.NONE && variant.flaw().mistake() == Mistake.UNWRITTEN_WRITE) {
             return;
         }
         journal.write(mutant == Mutant.WRITES_LATE ? Math.max(0, count - 50) : count);

@@ -44,6 +44,32 @@ final class StoreData {
         });
     }
 
+    /// Replaces all states by those of the other data.
+    void restore(StoreData other) {
+        states.clear();
+        states.putAll(other.states);
+    }
+
+    /// Lists the keys with a state, by name. The key of the trial before the load is left out, because the history does not have it.
+    List<String> listKeys() {
+        return states.keySet().stream()
+                .filter(key -> has(key) && !String.valueOf(states.get(key)).contains("99999999"))
+                .sorted()
+                .toList();
+    }
+
+    boolean has(String key) {
+        return states.get(key) != null;
+    }
+
+    boolean agreesOn(String key, StoreData other) {
+        return Objects.equals(states.get(key), other.states.get(key));
+    }
+
+    void remove(String key) {
+        states.remove(key);
+    }
+
     Completion apply(Operation operation, long nowNanos) {
         if (operation.f().equals(Operation.TXN)) {
             StoreData before = mutant == Mutant.TRANSACTION_READS_BEFORE_ITS_WRITES ? copy() : this;

@@ -30,17 +30,21 @@ final class CatchUpChanges {
     private final ProbeRound round;
     private final LoadTime load;
     private final LongSupplier patienceNanos;
+    private final long fillFromNanos;
     private final RunKeys.ProbeKey spare;
     private final List<Change> changes = new ArrayList<>();
 
     /// @param round one of the prepared rounds that has not been sent yet
     /// @param patienceNanos how long to wait for a majority to answer
+    /// @param delayNanos how long to wait before the log is filled. A leader may keep its log for a follower until it misses it
     CatchUpChanges(
             ProbeCalls calls,
             PreparedRounds rounds,
             ProbeRound round,
             LoadTime load,
-            LongSupplier patienceNanos) {
+            LongSupplier patienceNanos,
+            long delayNanos) {
+        this.fillFromNanos = load.nanos() + delayNanos;
         this.calls = calls;
         this.rounds = rounds;
         this.round = round;
@@ -89,6 +93,10 @@ final class CatchUpChanges {
     }
 
     private CompletableFuture<Void> fillLog() {
+        return load.waitUntil(fillFromNanos).thenCompose(due -> fillLogNow());
+    }
+
+    private CompletableFuture<Void> fillLogNow() {
         NodeId writer = calls.nodes().getFirst();
         LongPredicate isOver = calls.polling.patience(FILL_NANOS);
         return calls.sendAll(writer, spare.openings())

@@ -53,6 +53,9 @@ final class CatchUpProbe {
 
     private static final long INSTALL_NANOS = 2_000_000_000L;
 
+    private static final long FILL_DELAY_IN_REAL_TIME = 1_000_000_000L;
+    private static final long FILL_DELAY_IN_SIMULATION = 5_000_000_000L;
+
     private static final int TAKEOVERS_IN_REAL_TIME = 3;
     private static final int TAKEOVERS_IN_SIMULATION = 8;
 
@@ -128,6 +131,13 @@ final class CatchUpProbe {
 
     StrikeProbe newProbe(ProbeTurns.Turn turn, Absence absence) {
         return new Probe(turn, absence);
+    }
+
+    /// Returns how long a node is away before the others fill their logs: long enough for the leader to miss it.
+    private long computeFillDelayNanos() {
+        return Math.max(
+                spec.cluster().isRealTime() ? FILL_DELAY_IN_REAL_TIME : FILL_DELAY_IN_SIMULATION,
+                isolations.failoverNanos());
     }
 
     private int countTakeovers() {
@@ -241,7 +251,12 @@ final class CatchUpProbe {
             this.restarts = restarts;
             this.changes =
                     new CatchUpChanges(
-                            calls, rounds, round, load, isolations::computePatienceNanos);
+                            calls,
+                            rounds,
+                            round,
+                            load,
+                            isolations::computePatienceNanos,
+                            computeFillDelayNanos());
         }
 
         void beginChanges() {

@@ -135,6 +135,10 @@ final class Isolations {
                 });
     }
 
+    long failoverNanos() {
+        return failoverNanos;
+    }
+
     boolean needsEveryNode() {
         return needsEveryNode;
     }
