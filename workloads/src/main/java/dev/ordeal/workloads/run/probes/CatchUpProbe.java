@@ -182,7 +182,12 @@ final class CatchUpProbe {
         public CompletableFuture<Void> runBeforeLift() {
             return first == null
                     ? completedFuture(null)
-                    : recovery.delayStrikesUntil(first.awaitChanges(), load);
+                    : recovery.delayStrikesUntil(
+                            recovery.track(
+                                    "writes while %s is away".formatted(first.laggard),
+                                    isolations.computePatienceNanos(),
+                                    first.awaitChanges()),
+                            load);
         }
 
         @Override
@@ -278,7 +283,14 @@ final class CatchUpProbe {
         }
 
         CompletableFuture<Void> readAfterReturn() {
-            return changed.thenCompose(isServed -> isServed ? catchUpAndRead() : noteNoService());
+            return changed.thenCompose(
+                    isServed -> isServed ? trackCatchUp(catchUpAndRead()) : noteNoService());
+        }
+
+        /// Shows the catch-up in the progress line. A takeover waits for two writes, and the other steps together take no longer than one.
+        private CompletableFuture<Void> trackCatchUp(CompletableFuture<Void> done) {
+            long limitNanos = (2L * countTakeovers() + 2) * isolations.computePatienceNanos();
+            return recovery.track(laggard + " to catch up and lead", limitNanos, done);
         }
 
         private CompletableFuture<Void> catchUpAndRead() {
