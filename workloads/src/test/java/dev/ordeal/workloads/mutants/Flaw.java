@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// What is wrong with a [MutantStore]: a mistake that is [written by hand][Mutant], or one of a generated family.
 public sealed interface Flaw
-        permits Mutant, Shortcut, Amnesia, Hang, Fallback, HalfQuorum, LateCopy, SnapshotLoss {
+        permits Mutant, Shortcut, Amnesia, Hang, Standstill, Fallback, HalfQuorum, LateCopy, SnapshotLoss {
     /// The listed mistake that the store makes; null if it makes one that no verdict claims to have tested.
     @Nullable Mistake mistake();
 
@@ -27,6 +27,9 @@ public sealed interface Flaw
     static Flaw named(String name) {
         if (name.startsWith(Amnesia.PREFIX)) {
             return Amnesia.named(name);
+        }
+        if (name.startsWith(Standstill.PREFIX)) {
+            return Standstill.named(name);
         }
         if (name.startsWith(Hang.PREFIX)) {
             return Hang.named(name);

@@ -62,7 +62,7 @@ record MutantRun(Flaw mutant, String workload, String faults, Setting setting, l
     }
 
     private String requestedFaults() {
-        return setting == Setting.UNKNOWN_LEADER
+        return setting == Setting.UNKNOWN_LEADER && !faults.contains(":")
                 ? faults.replaceAll("\\b(partition|pause)\\b", "$1:one")
                         .replace("kill", "kill:all")
                         .replace("power", "power:all")
@@ -70,6 +70,11 @@ record MutantRun(Flaw mutant, String workload, String faults, Setting setting, l
     }
 
     Scenario plan() {
+        if (mutant instanceof Standstill) {
+            return plan(
+                    MutantStore.Resilient.NAME
+                            + (setting == Setting.UNKNOWN_LEADER ? "" : "-with-leader"));
+        }
         if (mutant instanceof Amnesia) {
             return plan(PromisingStore.NAME);
         }

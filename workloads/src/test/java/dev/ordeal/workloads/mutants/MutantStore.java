@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.simulated.SimulatedClient;
 import dev.ordeal.nemesis.simulated.SimulatedNode;
 import dev.ordeal.nemesis.simulated.SimulatedSystem;
 import dev.ordeal.nemesis.simulated.Tuning;
+import dev.ordeal.nemesis.system.Availability;
 import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Launch;
@@ -75,6 +76,38 @@ public class MutantStore implements SimulatedSystem, TestedSystem {
         @Override
         public Failover failover() {
             return Failover.AUTOMATIC;
+        }
+
+        @Override
+        public NodeStatus status(Placement node, Duration timeout) {
+            throw new UnsupportedOperationException("it runs only in sim");
+        }
+    }
+
+    /// The same store, which also promises to serve under partial partitions. It does not tell its leader.
+    public static class Resilient extends MutantStore {
+        static final String NAME = "resilient-mutant-store";
+
+        @Override
+        public String name() {
+            return NAME;
+        }
+
+        @Override
+        public Failover failover() {
+            return Failover.AUTOMATIC;
+        }
+
+        @Override
+        public Optional<Availability> availability(int nodes) {
+            return Optional.of(Availability.MAJORITY.underPartialPartitions());
+        }
+    }
+
+    public static final class ResilientWithLeader extends Resilient implements Leadership {
+        @Override
+        public String name() {
+            return NAME + "-with-leader";
         }
 
         @Override

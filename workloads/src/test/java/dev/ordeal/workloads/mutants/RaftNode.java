@@ -123,6 +123,7 @@ final class RaftNode implements SimulatedNode {
 
     private long heardNanos;
     private long dueNanos;
+    private long blockedUntilNanos = Long.MIN_VALUE;
 
     /// A leader continues the time of the last entry, because the monotonic clocks of two machines cannot be compared.
     private long logTimeOffset;
@@ -225,12 +226,41 @@ final class RaftNode implements SimulatedNode {
         if (now() < dueNanos) {
             return;
         }
+        if (leads() && mustStepDown()) {
+            leader = null;
+            resetTimer();
+            return;
+        }
         if (leads()) {
             dueNanos = now() + HEARTBEAT_NANOS;
             host.peers().forEach(this::replicate);
             return;
         }
         campaign();
+    }
+
+    private boolean mustStepDown() {
+        return variant.flaw() instanceof Standstill standstill
+                && standstill.checksQuorum()
+                && measureIsolation() > 2 * variant.electionNanos();
+    }
+
+    private boolean has(Standstill.Cause cause) {
+        return variant.flaw() instanceof Standstill standstill && standstill.cause() == cause;
+    }
+
+    /// Whether a mutant drops this message, because a candidate has recently contested its leader.
+    private boolean isBlockedBy(Object message) {
+        if (!has(Standstill.Cause.CONTEST_BLOCKS_FOLLOWER) || leader == null || leads()) {
+            return false;
+        }
+        if (message instanceof RequestVote && now() - heardNanos < 2 * HEARTBEAT_NANOS) {
+            blockedUntilNanos = now() + 3 * variant.electionNanos();
+        } else if (message instanceof Append) {
+            heardNanos = now();
+            resetTimer();
+        }
+        return now() < blockedUntilNanos;
     }
 
     private void campaign() {
@@ -267,7 +297,9 @@ final class RaftNode implements SimulatedNode {
     }
 
     private void countVote(NodeId voter, Reply reply) {
-        if (reply.isYes && votes.add(voter) && leader == null && votes.size() >= countQuorum()) {
+        boolean needsAll = has(Standstill.Cause.ELECTION_NEEDS_ALL) && !log.isEmpty();
+        int neededVotes = needsAll ? host.peers().size() + 1 : countQuorum();
+        if (reply.isYes && votes.add(voter) && leader == null && votes.size() >= neededVotes) {
             leader = host.id();
             matched.clear();
             host.peers().forEach(peer -> next.put(peer.node(), log.size()));
@@ -346,6 +378,9 @@ final class RaftNode implements SimulatedNode {
 
     @Override
     public void receive(NodeId from, Object message, Consumer<Object> onReply) {
+        if (isBlockedBy(message)) {
+            return;
+        }
         if (message instanceof TimeoutNow) {
             campaign();
             return;

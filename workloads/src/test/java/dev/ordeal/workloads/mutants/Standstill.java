@@ -1,0 +1,78 @@
+package dev.ordeal.workloads.mutants;
+
+import dev.ordeal.checker.reach.Mistake;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// A generated mutant of a store that promises to serve under partial partitions. Unless its cause says otherwise, its leader steps
+/// down when it misses a majority, as with Raft's CheckQuorum.
+record Standstill(Cause cause, String faults) implements Flaw {
+    static final String PREFIX = "standstill:";
+
+    enum Cause {
+        NONE,
+
+        /// Every election after the first needs the votes of all nodes.
+        ELECTION_NEEDS_ALL,
+
+        /// A leader that hears nobody keeps leading, and its heartbeats keep the others from electing.
+        DEAF_LEADER_STAYS,
+
+        /// A follower that hears both a leader and a candidate answers neither, and that leader keeps leading.
+        CONTEST_BLOCKS_FOLLOWER
+    }
+
+    static List<Standstill> all() {
+        return Stream.of(
+                        withEach(
+                                Cause.ELECTION_NEEDS_ALL,
+                                "kill",
+                                "kill:one",
+                                "power",
+                                "pause",
+                                "partition"),
+                        withEach(
+                                Cause.DEAF_LEADER_STAYS,
+                                "partition:one-way",
+                                "partition",
+                                "partition,kill,network"),
+                        withEach(Cause.CONTEST_BLOCKS_FOLLOWER, "partition:bridge"))
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    private static List<Standstill> withEach(Cause cause, String... faults) {
+        return Stream.of(faults).map(text -> new Standstill(cause, text)).toList();
+    }
+
+    static Standstill named(String name) {
+        String[] words = name.substring(PREFIX.length()).split("@", 2);
+        return new Standstill(Cause.valueOf(words[0]), words[1]);
+    }
+
+    boolean checksQuorum() {
+        return cause == Cause.NONE || cause == Cause.ELECTION_NEEDS_ALL;
+    }
+
+    @Override
+    public @Nullable Mistake mistake() {
+        return switch (cause) {
+            case NONE -> null;
+            case ELECTION_NEEDS_ALL -> Mistake.STALLS_WITHOUT_NODE;
+            case DEAF_LEADER_STAYS -> Mistake.STALLS_UNDER_ONE_WAY_CUT;
+            case CONTEST_BLOCKS_FOLLOWER -> Mistake.STALLS_UNDER_BRIDGE;
+        };
+    }
+
+    @Override
+    public List<String> workloads() {
+        return List.of(
+                "register", "kv", "append", "counter", "set", "bank", "list-append", "queue");
+    }
+
+    @Override
+    public String name() {
+        return PREFIX + cause + "@" + faults;
+    }
+}

@@ -1,0 +1,101 @@
+package dev.ordeal.workloads.mutants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.reach.Mistake;
+import dev.ordeal.checker.reach.Premise;
+import dev.ordeal.checker.reach.TestedMistake;
+import dev.ordeal.workloads.mutants.MutantRun.Setting;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/// Tests the lines and probes of availability with whole runs of the [MutantStore].
+final class StandstillsTest {
+    @Test
+    @Tag("landing")
+    void aLeaderThatHearsNobodyIsFoundInAShortRun() {
+        Standstill mutant = new Standstill(Standstill.Cause.DEAF_LEADER_STAYS, "partition:one-way");
+
+        assertThat(runBriefly(mutant).verdict().sentence())
+                .startsWith("unavailable majority")
+                .contains("partly cut off");
+    }
+
+    @Test
+    @Tag("landing")
+    void eachPromiseHasATickWithItsSecondsOrADashWithItsRemedy() {
+        Judgement judgement =
+                runBriefly(new Standstill(Standstill.Cause.NONE, "partition:one-way,kill:one"));
+
+        assertThat(judgement.verdict()).isInstanceOf(Verdict.Valid.class);
+        assertThat(find(Mistake.STALLS_WITHOUT_NODE, judgement).extent())
+                .matches("checked for [\\d.]+ s of [\\d.]+ s");
+        assertThat(find(Mistake.STALLS_UNDER_ONE_WAY_CUT, judgement).opportunities())
+                .isGreaterThanOrEqualTo(2);
+        assertThat(find(Mistake.STALLS_UNDER_BRIDGE, judgement).unmet())
+                .isEqualTo(Premise.LEAVES_BRIDGE);
+    }
+
+    @Test
+    @Tag("nightly")
+    void everyMutantIsViolated() {
+        assertThat(listRuns())
+                .filteredOn(
+                        run -> !run.run().verdict().sentence().startsWith("unavailable majority"))
+                .isEmpty();
+    }
+
+    @Test
+    @Tag("nightly")
+    void theCorrectStoreIsValidAndHasTheTickOfEachMutant() {
+        List<String> failures = new ArrayList<>();
+        for (MutantRun ofMutant : listRuns()) {
+            Standstill correct = new Standstill(Standstill.Cause.NONE, ofMutant.faults());
+            Judgement judgement =
+                    new MutantRun(
+                                    correct,
+                                    ofMutant.workload(),
+                                    ofMutant.faults(),
+                                    ofMutant.setting(),
+                                    ofMutant.seed())
+                            .run();
+            if (!(judgement.verdict() instanceof Verdict.Valid)
+                    || !ofMutant.claimsToHaveTestedMutant(judgement)) {
+                failures.add(ofMutant + ": " + judgement.verdict().sentence());
+            }
+        }
+        assertThat(failures).isEmpty();
+    }
+
+    /// Lists a run for each setting, and at least two for each mutant. The mutants and their workloads take turns.
+    private static List<MutantRun> listRuns() {
+        List<Standstill> mutants = Standstill.all();
+        List<MutantRun> runs = new ArrayList<>();
+        for (int i = 0; i < Math.max(2 * mutants.size(), Setting.values().length); i++) {
+            int seed = Integer.getInteger("mutants.seed", 1) + i;
+            Standstill mutant = mutants.get(i % mutants.size());
+            Setting setting = List.of(Setting.values()).get(seed % Setting.values().length);
+            String workload =
+                    setting == Setting.OWN_OPERATIONS
+                            ? "register"
+                            : mutant.workloads().get(seed % mutant.workloads().size());
+            runs.add(new MutantRun(mutant, workload, mutant.faults(), setting, seed));
+        }
+        return runs;
+    }
+
+    private static Judgement runBriefly(Standstill mutant) {
+        return new MutantRun(mutant, "register", mutant.faults(), Setting.TWO_SECONDS, 1).run();
+    }
+
+    private static TestedMistake find(Mistake mistake, Judgement judgement) {
+        return judgement.mistakes().stream()
+                .filter(tested -> tested.mistake() == mistake)
+                .findFirst()
+                .orElseThrow();
+    }
+}
