@@ -104,7 +104,7 @@ public record Discovery(
         }
         return Histories.readWritten(found.directory().history())
                 .nemesis(NemesisEvent.FaultInjected.class)
-                .filter(struck -> struck.fault().kind().equals("power"))
+                .filter(struck -> struck.effects().cutsPower())
                 .flatMap(struck -> struck.nodes().stream())
                 .map(node -> services.of(new NodeId(node)).name())
                 .distinct()

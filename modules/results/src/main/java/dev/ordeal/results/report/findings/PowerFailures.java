@@ -32,7 +32,8 @@ public record PowerFailures(RunData run) {
     private Stream<RecordedLogs.Line> findLines(Timeline.Strike strike) {
         // The history notes a strike just after it has happened.
         return between(strike.inForceNanos() - 1_000_000, strike.toNanos())
-                .filter(line -> strike.hits(line.node(), "power"));
+                .filter(line ->
+                        strike.effects().cutsPower() && strike.nodes().contains(line.node()));
     }
 
     /// Finds what a strike has undone on the disk of a node.

@@ -93,10 +93,6 @@ public record Timeline(
             @Nullable String skipped,
             @JsonIgnore List<Step> steps,
             Heal heal) {
-        public boolean hits(String node, String kindOfFault) {
-            return skipped == null && nodes.contains(node) && kind.equals(kindOfFault);
-        }
-
         /// Its fault without the trigger.
         String name() {
             return fault.replace(trigger, "").strip();
