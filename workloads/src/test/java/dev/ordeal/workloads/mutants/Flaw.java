@@ -6,7 +6,15 @@ import org.jspecify.annotations.Nullable;
 
 /// What is wrong with a [MutantStore]: a mistake that is [written by hand][Mutant], or one of a generated family.
 public sealed interface Flaw
-        permits Mutant, Shortcut, Amnesia, Hang, Standstill, Fallback, HalfQuorum, LateCopy, SnapshotLoss {
+        permits Mutant,
+                Shortcut,
+                Amnesia,
+                Hang,
+                Standstill,
+                Fallback,
+                HalfQuorum,
+                LateCopy,
+                SnapshotLoss {
     /// The listed mistake that the store makes; null if it makes one that no verdict claims to have tested.
     @Nullable Mistake mistake();
 
