@@ -180,7 +180,8 @@ final class RepeatableTest {
         List<Throwable> first = run("aValueIsForgotten");
 
         assertThat(first).hasSize(1).first().isInstanceOf(AssertionFailedError.class);
-        assertThat(first.getFirst()).hasMessageContaining("VIOLATED: stale read of x");
+        assertThat(first.getFirst())
+                .hasMessageFindingMatch("VIOLATED: .*(lost write|data loss or stale read) of x");
         assertThat(describeAsFirstRun(run("aValueIsForgotten").getFirst()))
                 .isEqualTo(first.getFirst().toString());
     }

@@ -164,7 +164,7 @@ final class JvmRunIT {
                 .isEqualTo(1);
 
         assertThat(out.toString())
-                .contains("VIOLATED: lost write of k", "the power failed and undid changes.txt");
+                .contains("; lost write of k", "the power failed and undid changes.txt");
 
         assertThat(
                         ordeal(

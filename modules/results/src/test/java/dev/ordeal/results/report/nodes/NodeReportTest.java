@@ -327,7 +327,7 @@ final class NodeReportTest {
         assertThat(texts("virtual", "election"))
                 .allSatisfy(text ->
                         assertThat(text).contains("joins with").doesNotContain("horse", "\u0007"));
-        assertThat(run.directory.bugReport()).content().contains("led there\n\n````\n");
+        assertThat(run.directory.bugReport()).content().contains("before it\n\n````\n");
         assertThat(run.directory.report())
                 .content()
                 .contains("joins with")
