@@ -199,7 +199,7 @@ final class MutantApisIT {
             Path report =
                     files.filter(file -> file.endsWith("report.html")).findFirst().orElseThrow();
             assertThat(Files.readString(report))
-                    .contains("so no probe can be sent")
+                    .contains("so Ordeal cannot aim any at it")
                     .doesNotContainPattern("\\d opportunit");
         }
     }

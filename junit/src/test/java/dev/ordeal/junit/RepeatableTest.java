@@ -193,7 +193,7 @@ final class RepeatableTest {
                         folder.resolve(
                                 "dev.ordeal.junit.RepeatableTest.Users.aKilledProcessForgetsNothing/seed-1/report.html"))
                 .content()
-                .contains("so no probe can be sent")
+                .contains("so Ordeal cannot aim any at it")
                 .doesNotContain(" opportunities");
     }
 

@@ -25,7 +25,7 @@ public enum Premise {
     TAKES_NODE_AWAY("no requested fault takes one node away, as --faults partition or kill does"),
 
     /// The user has not fixed the length of the faults.
-    MAY_PROLONG_STRIKES("its probe must prolong a fault: leave out --pace"),
+    MAY_PROLONG_STRIKES("this needs a longer fault: leave out --pace"),
 
     /// The system can transfer its leadership, or a requested fault can take the leader away.
     CAN_REPLACE_LEADER(
@@ -38,7 +38,7 @@ public enum Premise {
     RETURNED_NODE_LEADS("that node did not become the leader"),
 
     /// The checks of the run are known to notice the mistake. Ordeal cannot tell that of a check that the user has programmed.
-    IS_JUDGED("the run probes it, but its checks may not notice it"),
+    IS_JUDGED("the run provokes it, but its checks may not notice it"),
 
     KNOWS_LEADER("the system does not tell its leader"),
 
@@ -74,7 +74,8 @@ public enum Premise {
     KEEPS_MEMBERS("the system has  changes_by_itself: true"),
 
     /// A requested fault can remove or demote any node, and no fault that damages files keeps it from coming first.
-    HOLDS_CHANGE("no removal was held: use --faults membership, without file or disk:flip"),
+    HOLDS_CHANGE(
+            "no removal of a member lasted long enough: use --faults membership, without file or disk:flip"),
 
     RESTARTS_MEMBER("no requested fault restarts a node, as --faults kill does"),
 
@@ -85,10 +86,10 @@ public enum Premise {
     COMMITS_WITHOUT_NODE("three nodes cannot remove one while another is away: use --nodes 5"),
 
     /// The probe has made its opportunity. It is not tried again, so its failure leaves the mistake out.
-    FINISHES_PROBE("its probe did not get through"),
+    FINISHES_PROBE("the operations that aim at it did not get through"),
 
     /// The plan has the probes of retries and members.
-    PROBES_PROMISES("the plan has no probe for it"),
+    PROBES_PROMISES("the plan has no operations that aim at it"),
 
     /// The check of availability applies to the nodes and the load of the run.
     ASKS_ALL_REPLICAS(
@@ -114,16 +115,17 @@ public enum Premise {
             "no removed node kept running for long: use --faults membership --pace 5s, or ordeal explore"),
 
     /// The runner sends the operations, and so can aim them at an isolated node.
-    CHOOSES_OPERATIONS("the test's own clients choose the operations, so no probe can be sent"),
+    CHOOSES_OPERATIONS(
+            "the test's own clients choose the operations, so Ordeal cannot aim any at it"),
 
     /// The plan has the probe before the load, as a new one from `ordeal run` does.
-    HAS_PROBES("the plan has no probe for it"),
+    HAS_PROBES("the plan has no operations that aim at it"),
 
     /// The plan has probes for its strikes, and is not shrunk.
-    PROBES_STRIKES("the plan has no probe for it"),
+    PROBES_STRIKES("the plan has no operations that aim at it"),
 
     /// The plan has a strike after which a node must catch up, and is not shrunk.
-    PROBES_CATCH_UP("the plan has no probe for it"),
+    PROBES_CATCH_UP("the plan has no operations that aim at it"),
 
     /// A requested fault can divide the nodes into two groups of about the same size.
     CUTS_IN_HALVES("no requested fault divides the nodes into halves"),

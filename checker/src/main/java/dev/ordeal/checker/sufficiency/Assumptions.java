@@ -171,14 +171,13 @@ public final class Assumptions {
 
     private String describeRun(long isolationNanos) {
         String tested =
-                "the run tested something: %s succeeded, %s refused"
+                "the run tested something: %s succeeded, %s failed"
                         .formatted(
                                 Plural.plain(operations.succeeded(), "operation"),
                                 operations.refused());
         if (!run.expectations().faults().isEmpty()) {
             tested +=
-                    ", %s of %s strikes took effect"
-                            .formatted(faults.effective(), faults.planned());
+                    ", %s of %s faults took effect".formatted(faults.effective(), faults.planned());
         }
         if (isolationNanos > 0) {
             tested += "; the longest isolation lasted " + Descriptions.length(isolationNanos);

@@ -586,7 +586,8 @@ public record JudgedRun(
     private Stream<String> describeEnvironment() {
         return switch (judgement.verdict()) {
             case Verdict.Valid ignored -> Stream.empty();
-            case Verdict.Violated ignored -> judgement.slowdown().stream();
+            case Verdict.Violated ignored ->
+                    judgement.slowdown().map(slow -> "the machine was overloaded").stream();
             case Verdict.Undecided ignored ->
                     Stream.concat(
                             judgement.incidents().stream().limit(MAX_NAMED_INCIDENTS),

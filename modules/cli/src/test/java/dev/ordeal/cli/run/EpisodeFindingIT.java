@@ -116,8 +116,7 @@ final class EpisodeFindingIT {
                 .containsExactly(plan.plan().episodes().get(5).key());
         assertThat(finding.violation().bug().needs()).isEqualTo(FaultClass.DELAY);
         assertThat(notes)
-                .anyMatch(
-                        note -> note.matches("shrunk in [1-8] runs to 1 strike and 2 operations"));
+                .anyMatch(note -> note.matches("shrunk in [1-8] runs to 1 fault and 2 operations"));
     }
 
     @Test

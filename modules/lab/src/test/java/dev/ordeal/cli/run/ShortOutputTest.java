@@ -61,7 +61,7 @@ final class ShortOutputTest {
                         " operations (",
                         "under no fault",
                         "common mistakes. Not tested:",
-                        "--faults partition",
+                        ": add --faults partition",
                         "report: ",
                         "to repeat it: ",
                         "--seed 1")

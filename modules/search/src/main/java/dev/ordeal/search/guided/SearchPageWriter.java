@@ -6,6 +6,7 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.judge.ExcuseQuotes;
+import dev.ordeal.checker.judge.RecordCheck;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.night.Signatures;
 import dev.ordeal.results.record.RunDirectory;
@@ -113,7 +114,9 @@ final class SearchPageWriter {
                                                 || finding.verdict() instanceof Verdict.Valid);
         Map<String, SearchPage.Count> checks = new TreeMap<>();
         for (Finding finding : findings) {
-            if (finding.isAboutAPromise()) {
+            // A try that was cut off before it left a record has only a finding that says so.
+            boolean lacksRecord = finding.check().equals(RecordCheck.NAME) && !finding.isViolated();
+            if (finding.isAboutAPromise() && !lacksRecord) {
                 boolean isViolated = finding.verdict() instanceof Verdict.Violated;
                 boolean holds = isConclusive && finding.verdict() instanceof Verdict.Valid;
                 checks.put(
@@ -391,7 +394,9 @@ final class SearchPageWriter {
                         .collect(Collectors.joining(", ", "Kinds of events: ", "")));
         summary.milestones()
                 .forEach((what, isReached) ->
-                        sentences.add((isReached ? "Reached: " : "Not reached: ") + what));
+                        sentences.add(
+                                (isReached ? "Reached: " : "Not reached: ")
+                                        + Reach.describeGoal(what)));
         return sentences;
     }
 }

@@ -229,7 +229,8 @@ public final class Retest {
                                 .ofSearch()
                                 .tentative()
                                 .repeating(judgement -> true)
-                                .withProgress(state -> progress.accept("replaying it, " + state)));
+                                .withProgress(
+                                        state -> progress.accept("replaying the plan, " + state)));
         RunDirectory directory = session.directory();
         BugId expected = regression.expected();
         new TriageNotes(
@@ -294,7 +295,8 @@ public final class Retest {
                             new Triage.Listener() {
                                 @Override
                                 public void confirming(String state) {
-                                    progress.accept("repeating it in a new process, " + state);
+                                    progress.accept(
+                                            "repeating the violation in a new process, " + state);
                                 }
                             })
                     .run(tried.run.plan(), bug)

@@ -189,7 +189,7 @@ public final class Triage {
                         .formatted(
                                 shrunk.end().inWords(),
                                 Plural.plain(shrunk.runs(), "run"),
-                                Plural.plain(shrunk.strikes(), "strike"),
+                                Plural.plain(shrunk.strikes(), "fault"),
                                 Plural.plain(shrunk.operations(), "operation")));
         if (shrunk.end() == Shrunk.End.STOPPED && !interrupt.isCancelled()) {
             listener.note(estimateShrinking(shrunk.runs()));
@@ -416,7 +416,7 @@ public final class Triage {
         if (!CauseExperiments.applyTo(plan) || !left.isPositive() || interrupt.isCancelled()) {
             return Optional.empty();
         }
-        listener.note("testing the cause: repeating its episode with one thing changed");
+        listener.note("testing the cause: repeating the failing request with one thing changed");
         BugId bug = shrunk.violation().bug();
         return CauseExperiments.run(
                 plan,

@@ -224,7 +224,7 @@ public final class Administrator {
 
     private String evidence(NodeStatus leader) {
         String learners = leader.learners().isEmpty() ? "" : ", learners " + leader.learners();
-        return "%s leads %s%s; so far %s changes were answered"
+        return "%s is the leader, with the voters %s%s; membership changes acknowledged so far: %s"
                 .formatted(leader.node(), leader.voters(), learners, done);
     }
 

@@ -86,8 +86,13 @@ public record MistakeTable(List<Row> rows) {
                 (tested.isPartlyTested() ? "only partly tested: " : "not tested: ")
                         + whyNot
                         + (advice.isEmpty() ? "" : ": " + advice),
-                advice.isEmpty() ? whyNot : advice,
+                advice.isEmpty() ? shorten(whyNot) : advice,
                 tested.isLeftOut());
+    }
+
+    /// Reduces a reason that names the missing fault to the option that adds it.
+    private static String shorten(String whyNot) {
+        return whyNot.replaceFirst("^no requested fault .*, as (--faults .+) does$", "add $1");
     }
 
     /// The row of a check that compares the nodes with each other, and counts that by itself.

@@ -27,8 +27,9 @@ import java.util.stream.Stream;
 /// The lines before the verdict of a valid or undecided run: what ran, what was not tested, and what limits the verdict. [TextReport]
 /// has the full lists, and [BriefReport] describes a violation.
 public final class RunEnding {
-    private static final int MAX_LINES = 8;
+    private static final int MAX_LINES = 7;
     private static final int MAX_LIMIT_LINES = 3;
+    private static final int MIN_MISTAKE_LINES = 2;
     private static final int MAX_MISTAKE_LINES = 5;
 
     private RunEnding() {}
@@ -45,7 +46,9 @@ public final class RunEnding {
         List<String> limits = Findings.listLimits(judgement);
         boolean needsRoom = !limits.isEmpty() || !doubts.isEmpty();
         addMistakes(
-                lines, MistakeTable.of(judgement), needsRoom ? MAX_LIMIT_LINES : MAX_MISTAKE_LINES);
+                lines,
+                MistakeTable.of(judgement),
+                needsRoom ? MIN_MISTAKE_LINES : MAX_MISTAKE_LINES);
         lines.addSome(limits, MAX_LIMIT_LINES, BriefLines.BOUNDS);
         addNotes(lines, run, remarks);
         lines.count(
@@ -94,12 +97,10 @@ public final class RunEnding {
                         .collect(
                                 Collectors.toMap(
                                         FaultCounts.Kind::kind, kind -> (long) kind.effective()));
-        return "%s (%s ok, %s failed, %s unknown) in %s, under %s"
+        return "%s (%s ok) in %s, under %s"
                 .formatted(
                         Plural.of(operations.total(), "operation"),
                         count(operations.count(Outcome.OK)),
-                        count(operations.count(Outcome.FAILED)),
-                        count(operations.count(Outcome.UNKNOWN)),
                         Descriptions.span(run.history().endNanos()),
                         describeFaults(faults) + describeLongestIsolation(run));
     }
