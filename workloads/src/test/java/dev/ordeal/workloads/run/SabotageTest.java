@@ -91,7 +91,7 @@ final class SabotageTest {
                                                         && "k2".equals(request.operation().key()),
                                         TIMEOUT,
                                         SECOND))),
-        FAULTS_DO_NOTHING("probe saw no effect", store -> store.duds = Integer.MAX_VALUE),
+        FAULTS_DO_NOTHING("measured no effect", store -> store.duds = Integer.MAX_VALUE),
         LINKS_ARE_BYPASSED("sent nothing.*netns", store -> store.bypassesLinks = true),
         NO_LEADER_IS_NAMED("there is no leader", store -> store.namedLeader = new NodeId("n9")),
         WRONG_LEADER(
