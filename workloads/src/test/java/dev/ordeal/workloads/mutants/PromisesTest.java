@@ -151,11 +151,7 @@ final class PromisesTest {
                                         SETTINGS.get(seed % SETTINGS.size()),
                                         seed))
                         .map(run -> {
-                            // Without a load, every key may be one to which nothing can be
-                            // appended.
-                            boolean needsLoad = run.setting() == Setting.FIXED_KEYS;
-                            Verdict verdict =
-                                    (needsLoad ? run.run() : run.runOnlyProbes()).verdict();
+                            Verdict verdict = run.runOnlyProbes().verdict();
                             return run + " is " + verdict.label() + ": " + verdict.sentence();
                         })
                         .filter(line -> !line.contains(" is valid"))

@@ -84,9 +84,11 @@ final class MajorityChanges {
     }
 
     /// Whether the writes that have not succeeded yet may have been rejected for their arguments. That is assumed if the workload is the
-    /// user's own, and at least half of the writes have succeeded: to Ordeal, such a rejection looks like a node that does not serve.
+    /// user's own or the keys are those of the load, and at least half of the writes have succeeded: to Ordeal, such a rejection looks
+    /// like a node that does not serve.
     boolean mayHaveRejectedRest() {
-        return !calls.knowsOperations() && 2 * listPending().size() <= changes.size();
+        boolean mayBeRejected = !calls.knowsOperations() || !calls.keys.hasFreshProbeKeys();
+        return mayBeRejected && 2 * listPending().size() <= changes.size();
     }
 
     private List<Change> listPending() {
