@@ -89,7 +89,7 @@ final class ReplayIT {
         Path file = results.resolve("latest").toRealPath().resolve("plan.json");
         ordeal("replay", file.toString(), "--cluster", cluster, "--results", to);
 
-        assertThat(out.toString()).contains("not repeated: strike ", "network reorder: ");
+        assertThat(out.toString()).contains("not repeated: fault ", "network reorder: ");
         Scenario followed = latest();
         assertThat(followed.plan().arrivals()).isEqualTo(plan.plan().arrivals());
         assertThat(followed.plan().strikes()).isEqualTo(possible);
