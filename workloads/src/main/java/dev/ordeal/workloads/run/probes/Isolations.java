@@ -186,6 +186,8 @@ final class Isolations {
         /// Keeps a paused node from hearing of a new leader before it has answered; null if no requested fault can do that.
         private @Nullable Running cutOfPause;
 
+        private final CompletableFuture<Void> resumed = new CompletableFuture<>();
+
         private @Nullable IsolationProbe probe;
         private boolean hitsLeader;
         private long inForceNanos;
@@ -266,13 +268,14 @@ final class Isolations {
             return read;
         }
 
-        /// The cut comes before the pause, because a paused node still receives messages in its sockets.
+        /// The cut comes before the pause, because a paused node still receives messages in its sockets. Its check needs a running node,
+        /// and would give a leader the time to step down, so that comes after the pause.
         private void beginCutOfPause() {
             if (isPause && turn.awaitsFailover && victims.size() == 1) {
                 cutOfPause =
                         absences.aimAtOnly(victims.getFirst(), presumedLeader)
                                 .filter(absence -> absence.way() == Absences.Way.CUT)
-                                .map(cut -> strikes.begin(cut.fault(), cut.course()))
+                                .map(cut -> strikes.begin(cut.fault(), cut.course(), resumed))
                                 .orElse(null);
             }
         }
@@ -452,6 +455,7 @@ final class Isolations {
             lifted.complete(null);
             if (isPause) {
                 cluster.serveClientsFirstOnResume(false);
+                resumed.complete(null);
             }
             List<Operation> changes = probe == null ? List.of() : probe.changesToReadBack();
             return liftCutOfPause().thenCompose(healed -> turn.finish(changes));

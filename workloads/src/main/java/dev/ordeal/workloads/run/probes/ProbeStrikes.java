@@ -73,12 +73,17 @@ final class ProbeStrikes {
     }
 
     Running begin(Fault fault, Course course) {
+        return begin(fault, course, completedFuture(null));
+    }
+
+    /// @param checkDue completes when the effect of the fault may be checked
+    Running begin(Fault fault, Course course, CompletableFuture<Void> checkDue) {
         Strike strike = new Strike(++lastId, 0, MAX_NANOS, fault, 0, course, null);
         recorder.markAsForProbe(strike);
         CompletableFuture<Void> over = load.over().copy();
         Strikes strikes =
                 new Strikes(cluster, recorder, List.of(strike), kind, over, StrikeProber.NONE);
-        CompletableFuture<Void> lifted = strikes.runNow(strike);
+        CompletableFuture<Void> lifted = strikes.runNow(strike, checkDue);
         return new Running(strikes.firstInForce.runAfterEither(lifted, () -> {}), over, lifted);
     }
 

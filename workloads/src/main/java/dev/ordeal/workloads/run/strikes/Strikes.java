@@ -72,6 +72,9 @@ public final class Strikes {
     private StrikeOrder order = StrikeOrder.AS_PLANNED;
     private long startedNanos;
 
+    /// The effect of an injection is checked only when this has completed.
+    private CompletableFuture<Void> checkDue = completedFuture(null);
+
     /// What strikes wait for, so that they hit neither a silent cluster nor a probe. Null until the load begins.
     private @Nullable RecoveryWait recovery;
 
@@ -195,7 +198,10 @@ public final class Strikes {
     }
 
     /// Injects a strike with a fixed course at once, in place of [#run]. Completes when it has been lifted.
-    public CompletableFuture<Void> runNow(Strike strike) {
+    ///
+    /// @param checkDue completes when its effect may be checked; the strike is not lifted before that
+    public CompletableFuture<Void> runNow(Strike strike, CompletableFuture<Void> checkDue) {
+        this.checkDue = checkDue;
         startedNanos = scheduler.nanos();
         return aimAndInject(strike, Optional.empty()).thenAccept(took -> {});
     }
@@ -601,7 +607,7 @@ public final class Strikes {
                         return load.waitUntil(began + percentOfDuration(strike, step.to()))
                                 .thenCompose(over -> cluster.probe(injection, true));
                     }
-                    return cluster.probe(injection, true);
+                    return checkDue.thenCompose(due -> cluster.probe(injection, true));
                 })
                 .thenCompose(probe -> {
                     recorder.recordProbe(strike, probe);
