@@ -7,11 +7,15 @@ import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.results.report.findings.Findings;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// Names the claim `stale-reads` to the user of a store whose reads lag although nothing disturbs it.
 public final class ClaimAdvice {
     private static final Map<String, String> CHECK_BY_WORKLOAD =
             Map.of("register", "linearizable register", "kv", "linearizable kv-lists");
+
+    private static final Set<String> MAY_BE_STALE =
+            Set.of(Damage.STALE_READ, Damage.LOSS_OR_STALE_READ);
 
     private ClaimAdvice() {}
 
@@ -24,13 +28,13 @@ public final class ClaimAdvice {
         return judgement.violated().stream()
                 .filter(finding -> finding.check().equals(CHECK_BY_WORKLOAD.get(workload)))
                 .flatMap(finding -> Findings.evidence(finding).stream())
-                .filter(piece -> piece.kind().equals(Damage.STALE_READ))
+                .filter(piece -> MAY_BE_STALE.contains(piece.kind()))
                 .filter(piece ->
                         piece.operations().stream()
                                 .allMatch(i -> history.lastNanos(i) < firstFaultNanos))
                 .findAny()
                 .map(piece ->
-                        "Reads were stale without any fault. If that is by design, use  claims: {%s: stale-reads}  or --claim stale-reads"
+                        "Reads missed writes without any fault. If they may be stale by design, use  claims: {%s: stale-reads}  or --claim stale-reads"
                                 .formatted(workload));
     }
 }
