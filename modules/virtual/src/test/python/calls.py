@@ -350,6 +350,8 @@ def processes():
     check("sched_yield")
     check("unshare", 0x200)
     check("setns", 999)
+    check("ptrace", 16, 1 << 22)  # PTRACE_ATTACH to a thread that does not exist
+    check("ptrace", 17, os.getpid())  # PTRACE_DETACH from one that is not traced
 
 
 def machine():
