@@ -42,7 +42,7 @@ final class MutantsTest {
             new Shortcut(Mistake.DEPOSED_READ, Shortcut.Request.READ, Shortcut.Delay.NONE, 0);
 
     private static Stream<Flaw> listFlaws() {
-        return Stream.of(List.of(Mutant.values()), Shortcut.all(), Amnesia.all())
+        return Stream.of(List.of(Mutant.values()), Shortcut.all(), Amnesia.all(), Standstill.all())
                 .flatMap(List::stream);
     }
 
@@ -73,8 +73,9 @@ final class MutantsTest {
                 .containsAll(judged.stream().map(TestedMistake::mistake).toList());
     }
 
+    /// No probe keeps a removed node running: that line only counts what the random strikes did.
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "STALLS_BESIDE_REMOVED_NODE")
     void theProbesAloneFindAMutantOfEachMistake(Mistake mistake) {
         Flaw mutant =
                 listFlaws().filter(each -> each.mistake() == mistake).findFirst().orElseThrow();
@@ -201,16 +202,26 @@ final class MutantsTest {
         assertThat(run.run().verdict()).isInstanceOf(Verdict.Valid.class);
     }
 
+    /// These runs of transactions are slow, because they have long isolations.
     @ParameterizedTest
+    @Tag("nightly")
     @CsvSource({
         "list-append, NONE, 'partition,kill,pause,power'",
         "rw-register, NONE, 'partition,kill,pause,power'",
-        "bank, NONE, 'partition,kill,pause,power'",
         "list-append, FOLLOWER_READS_LOCALLY, partition",
+        "list-append, 'UNREPLICATED_WRITE,TRANSACTION,NONE,0', partition",
+        "rw-register, 'UNREPLICATED_WRITE,TRANSACTION,NONE,0', partition"
+    })
+    void aWeakLevelAllowsStaleReadsButNoLostCommitsUnderPartitions(
+            String workload, String flaw, String faults) {
+        aWeakLevelAllowsStaleReadsButNoLostCommits(workload, flaw, faults);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "bank, NONE, 'partition,kill,pause,power'",
         "list-append, NEVER_SYNCS, power",
         "rw-register, NEVER_SYNCS, power",
-        "list-append, 'UNREPLICATED_WRITE,TRANSACTION,NONE,0', partition",
-        "rw-register, 'UNREPLICATED_WRITE,TRANSACTION,NONE,0', partition",
         "bank, 'UNREPLICATED_WRITE,TRANSFER,NONE,0', partition"
     })
     void aWeakLevelAllowsStaleReadsButNoLostCommits(String workload, String flaw, String faults) {

@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.mutants;
 
 import dev.ordeal.checker.reach.Mistake;
+import dev.ordeal.workloads.workload.Workload;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -67,8 +68,7 @@ record Standstill(Cause cause, String faults) implements Flaw {
 
     @Override
     public List<String> workloads() {
-        return List.of(
-                "register", "kv", "append", "counter", "set", "bank", "list-append", "queue");
+        return Workload.all().stream().map(Workload::name).toList();
     }
 
     @Override
