@@ -227,8 +227,9 @@ final class OrdealTestTest {
         String seed = failed.getTestDescriptor().getDisplayName().replace("seed ", "");
         assertThat(thrown)
                 .isInstanceOf(AssertionFailedError.class)
-                .hasMessageStartingWith(
-                        "seed " + seed + ": VIOLATED: impossible count of hits: process ")
+                .hasMessageStartingWith("seed " + seed + ": VIOLATED: ")
+                // The threads race, so the record may show a loss or only a wrong count.
+                .hasMessageContaining(" of hits: process ")
                 .hasMessageContaining("Evidence 1 (linearizable counter)")
                 .hasMessageContaining(
                         "to repeat: mvn test -Dtest='dev.ordeal.junit.OrdealTestTest$Users#updatesAreLost' -Dordeal.seed="

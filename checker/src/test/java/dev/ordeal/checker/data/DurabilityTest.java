@@ -116,7 +116,8 @@ final class DurabilityTest {
         commit("[['append','x',1]]");
         read("n1", "[]", "," + mark);
 
-        assertThat(judgeHistory().verdict().sentence()).startsWith("lost commit");
+        assertThat(judgeHistory().verdict().sentence())
+                .startsWith("lost 1 of 1 acknowledged commit");
     }
 
     @Test

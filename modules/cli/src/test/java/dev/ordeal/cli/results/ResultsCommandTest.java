@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /// Tests `results list`, `compare` and `prune`.
 final class ResultsCommandTest {
-    /// A stale read: process 1 reads 1 after 2 was written.
+    /// A stale read: process 1 reads 1 after 2 was written. Its second read shows that the write has survived.
     private static final String STALE =
             """
             {"time":10000000,"process":0,"type":"invoke","f":"write","key":"x","value":1}
@@ -26,6 +26,8 @@ final class ResultsCommandTest {
             {"time":40000000,"process":0,"type":"ok","f":"write","key":"x","value":2}
             {"time":50000000,"process":1,"type":"invoke","f":"read","key":"x","value":null}
             {"time":60000000,"process":1,"type":"ok","f":"read","key":"x","value":1}
+            {"time":70000000,"process":1,"type":"invoke","f":"read","key":"x","value":null}
+            {"time":80000000,"process":1,"type":"ok","f":"read","key":"x","value":2}
             """;
 
     @TempDir Path results;
@@ -58,7 +60,7 @@ final class ResultsCommandTest {
         assertThat(ordeal("check", run.path())).isOne();
         assertThat(ordeal("results", "list", "STALE", "register", "--results", results)).isZero();
         assertThat(out.toString())
-                .containsPattern("register +violated +3 .*10\\.\\d +0\\.0 +stale read");
+                .containsPattern("register +violated +4 .*10\\.\\d +0\\.0 +stale read");
         assertThat(ordeal("results", "list", "partition", "--results", results)).isZero();
         assertThat(out.toString()).contains("0 of 0 runs with partition");
     }
@@ -82,7 +84,7 @@ final class ResultsCommandTest {
         assertThat(ordeal("results", "compare", a.path(), b.path())).isZero();
         assertThat(out.toString())
                 .containsPattern("verdict +violated +undecided")
-                .containsPattern("operations +3 +1 +0\\.33")
+                .containsPattern("operations +4 +1 +0\\.25")
                 .contains("A: violated: stale read");
     }
 

@@ -37,7 +37,7 @@ final class GeneratedLogsTest {
         for (int seed = 0; seed < 30; seed++) {
             assertThat(LoggedRun.judge("commit", new Store(folder, seed, 10, 20).run()))
                     .as("seed %s", seed)
-                    .startsWith("violated: an acknowledged write was lost");
+                    .containsPattern("^violated: lost \\d+ of \\d+ acknowledged writes");
         }
     }
 

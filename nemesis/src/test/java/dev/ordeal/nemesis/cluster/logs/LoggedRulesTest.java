@@ -45,8 +45,8 @@ final class LoggedRulesTest {
             textBlock =
                     """
                     write k b, write k c > 4: k=c                      | violated: .*between the indexes 3 and 4
-                    write k b > 4: =, write k c > 5: k="c" > 9: =      | violated: an acknowledged write was lost
-                    cas k a b, cas k a c > 4: k=c                      | violated: an acknowledged write was lost
+                    write k b > 4: =, write k c > 5: k="c" > 9: =      | violated: lost 1 of 3 acknowledged writes
+                    cas k a b, cas k a c > 4: k=c                      | violated: lost 1 of 3 acknowledged writes
                     write k b, write k c > 5: k=c                      | valid: .*1 of 3 acknowledged writes were not found
                     write k b                                          | valid: .*not found
                     write k b > 4: k=Yg, write k c > 5: k=c            | valid: .*not found
@@ -140,7 +140,7 @@ final class LoggedRulesTest {
         }
 
         assertThat(LoggedRun.judge("commit", run.end()))
-                .startsWith("violated: an acknowledged write was lost");
+                .startsWith("violated: lost 1 of 3 acknowledged writes");
     }
 
     @Test
