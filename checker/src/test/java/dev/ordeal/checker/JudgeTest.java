@@ -34,7 +34,7 @@ class JudgeTest {
         assertThat(judgement.verdict().exitCode()).isEqualTo(1);
         assertThat(judgement.verdict().sentence())
                 .isEqualTo(
-                        "1 of 1 acknowledged write may be lost; data loss or stale read of k1: n2 still answered absent, 1 ms after n1 had written a; the record cannot tell whether that change survived");
+                        "1 of 1 acknowledged write may be lost; data loss or stale read of k1: n2 still answered absent, 1 ms after n1 had written a; the record cannot tell which");
         Finding finding = judgement.findings().get(1);
         assertThat(finding.details().engines()).isEqualTo(Map.of("distinct", 2));
         assertThat(((Verdict.Violated) finding.verdict()).evidence())

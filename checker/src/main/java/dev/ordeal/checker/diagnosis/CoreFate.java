@@ -27,7 +27,7 @@ public final class CoreFate {
         this(history, new Survival(history, new LossOrLag(history), _ -> false));
     }
 
-    /// Finds it for operations on one key.
+    /// Finds the missed write and its fate, in a core of operations on one key.
     Miss findMiss(List<Integer> core) {
         Operation reader = history.operation(core.stream().reduce(0, Math::max));
         Operation newer =
@@ -112,7 +112,7 @@ public final class CoreFate {
         };
     }
 
-    /// Finds it for two transactions, of which the later one has missed a write of the earlier one.
+    /// Finds the fate of a write of the earlier of two transactions, which the later one has missed.
     public Fate findInTransactions(List<Integer> pair) {
         int writer = Math.min(pair.getFirst(), pair.getLast());
         int reader = Math.max(pair.getFirst(), pair.getLast());

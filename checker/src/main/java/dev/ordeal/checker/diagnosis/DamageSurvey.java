@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 /// Finds every class of damage in the violated keys of a history, and counts it. An engine stops at one violation of a key, which may
 /// be the mildest. The survey changes no verdict.
 public final class DamageSurvey {
-    /// Names become part of bug ids, so the limits are in steps, which do not depend on how busy the machine is.
+    /// The kinds of damage become part of bug ids, so the limits are in steps, which do not depend on how busy the machine is.
     private static final long STEPS_TO_LIST = 200_000_000;
 
     private static final long STEPS_TO_DECIDE = 2_000_000;
@@ -123,14 +123,14 @@ public final class DamageSurvey {
             findFate(key.first.kind()).ifPresent(fate -> count(fate, 1));
             return List.of(key.first);
         }
-        KeyMisses.Unit unit = listed.map(KeyMisses::unit).orElse(KeyMisses.Unit.WRITE);
+        KeyMisses.Unit unit = listed.map(KeyMisses::unit).orElseGet(() -> findUnit(key.part));
         units.add(unit);
         isComplete &= listed.isPresent();
         List<Miss> misses =
                 listed.stream()
                         .flatMap(it -> it.misses().stream())
                         .filter(miss -> !isLostUpdate(key, miss))
-                        .map(survival::explainByLag)
+                        .map(miss -> explain(miss, unit))
                         .toList();
         List<Evidence> pieces = new ArrayList<>();
         for (Fate fate : Fate.values()) {
@@ -156,6 +156,21 @@ public final class DamageSurvey {
                     .ifPresent(piece -> pieces.add(classify(key, piece)));
         }
         return List.copyOf(pieces);
+    }
+
+    /// Finds what the changes of a key are called whose misses are not listed.
+    private KeyMisses.Unit findUnit(Part part) {
+        boolean isQueue =
+                IntStream.range(0, part.size())
+                        .mapToObj(i -> history.operation(part.operation(i)))
+                        .anyMatch(Queues::takes);
+        return isQueue ? KeyMisses.Unit.ELEMENT : KeyMisses.Unit.WRITE;
+    }
+
+    /// Only the misses of a register can be explained by a partition. A miss of an element stands for several reads, on any nodes.
+    private Miss explain(Miss miss, KeyMisses.Unit unit) {
+        return survival.explainByLag(
+                unit == KeyMisses.Unit.WRITE ? survival.explainByPartition(miss) : miss);
     }
 
     /// Whether the engine's evidence already describes this miss, as two compare-and-sets of one value.

@@ -22,8 +22,7 @@ public record Diagnosis(String kind, String happened) {
 
     public static final String TWO_HOLDERS = "two holders";
 
-    private static final String CANNOT_TELL =
-            "; the record cannot tell whether that change survived";
+    private static final String CANNOT_TELL = "; the record cannot tell which";
     static final String CAME_BACK = "a value came back";
 
     private static final List<Function<Core, Optional<Diagnosis>>> DIAGNOSES =

@@ -39,6 +39,9 @@ final class Survival {
     /// For each node, the changes that it has acknowledged. It is computed on first use.
     private @Nullable Map<String, List<Integer>> changesByNode;
 
+    /// Computed on first use.
+    private @Nullable Partitions partitions;
+
     /// @param isCommitted whether the log on which all nodes agree has an operation
     Survival(History history, LossOrLag lossOrLag, IntPredicate isCommitted) {
         this.history = history;
@@ -126,6 +129,23 @@ final class Survival {
                         && period.equals(findPeriod(node, Collections.min(miss.writes())))
                 ? miss.with(Fate.SURVIVED)
                 : miss;
+    }
+
+    /// Counts a miss of unknown fate as a stale read if a partition kept all its writes from the node that answered. That node had to
+    /// miss them, so its answer is no sign of a loss.
+    Miss explainByPartition(Miss miss) {
+        if (miss.fate() != Fate.UNKNOWN || isFinal(miss.reader())) {
+            return miss;
+        }
+        if (partitions == null) {
+            partitions = new Partitions(history);
+        }
+        for (int write : miss.writes()) {
+            if (!partitions.separates(write, miss.reader())) {
+                return miss;
+            }
+        }
+        return miss.with(Fate.SURVIVED);
     }
 
     private boolean mayBeOnItsWay(Miss miss) {

@@ -6,6 +6,7 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.commit.Applied;
+import dev.ordeal.checker.diagnosis.Partitions;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
@@ -90,17 +91,27 @@ public final class CutOffNodes {
                         .flatMap(it -> isolations.stream().filter(one -> wasAnsweredIn(one, it)))
                         .findFirst();
         return isolation
-                .map(it ->
-                        finding.with(
-                                new Verdict.Violated(addTo(sentence, piece, words(it)), evidence)))
+                .map(it -> finding.with(new Verdict.Violated(addTo(sentence, piece, it), evidence)))
                 .orElse(finding);
     }
 
-    /// Puts the node before the example, but behind the amount with which the sentence of a loss begins.
-    private static String addTo(String sentence, Evidence example, String node) {
+    /// Puts the node before the example, but behind the amount with which the sentence of a loss begins. That sentence is long
+    /// already, so it leaves the time of the partition to the list of faults.
+    private String addTo(String sentence, Evidence example, Isolation isolation) {
         int start =
                 example.damage() == null ? 0 : Math.max(0, sentence.indexOf(example.sentence()));
-        return sentence.substring(0, start) + node + "; " + sentence.substring(start);
+        String since =
+                String.format(
+                        Locale.ROOT,
+                        " was cut off from the majority since %.2f s, and",
+                        isolation.sinceNanos / 1e9);
+        return "%scut-off node: %s%s still %s; %s"
+                .formatted(
+                        sentence.substring(0, start),
+                        isolation.node,
+                        start == 0 ? since : "",
+                        describeAnswers(isolation),
+                        sentence.substring(start));
     }
 
     /// Whether the isolated node itself answered an operation that began and ended during its isolation.
@@ -175,7 +186,7 @@ public final class CutOffNodes {
     private void findIsolations() {
         Map<Object, List<Direction>> cuts = new HashMap<>();
         Map<String, Long> since = new TreeMap<>();
-        Set<Object> without = withoutEffect();
+        Set<Object> without = Partitions.findStrikesWithoutEffect(history);
         for (NemesisEvent event : history.nemesis()) {
             if (event instanceof NemesisEvent.FaultInjected it
                     && !without.contains(it.fault().strike())) {
@@ -196,19 +207,6 @@ public final class CutOffNodes {
         since.forEach((node, nanos) -> isolations.add(new Isolation(node, nanos, Long.MAX_VALUE)));
     }
 
-    /// Strikes that were probed, and had no effect.
-    private Set<Object> withoutEffect() {
-        Set<Object> without = new HashSet<>();
-        Set<Object> effective = new HashSet<>();
-        for (NemesisEvent event : history.nemesis()) {
-            if (event instanceof NemesisEvent.FaultProbed it) {
-                (it.effective() ? effective : without).add(it.fault().strike());
-            }
-        }
-        without.removeAll(effective);
-        return without;
-    }
-
     /// Whether a node can exchange messages only with a minority, itself included.
     private boolean isCutOff(String node, Collection<List<Direction>> cuts) {
         Set<String> unreachable = new HashSet<>();
@@ -224,7 +222,7 @@ public final class CutOffNodes {
         return 2 * (nodes.size() - unreachable.size()) <= nodes.size();
     }
 
-    private String words(Isolation isolation) {
+    private String describeAnswers(Isolation isolation) {
         int reads = 0;
         int writes = 0;
         for (int i = 0; i < history.size(); i++) {
@@ -244,11 +242,6 @@ public final class CutOffNodes {
         if (reads > 0) {
             served.add("answered " + Plural.plain(reads, "read"));
         }
-        return String.format(
-                Locale.ROOT,
-                "cut-off node: %s was cut off from the majority since %.2f s, and still %s",
-                isolation.node,
-                isolation.sinceNanos / 1e9,
-                String.join(" and ", served));
+        return String.join(" and ", served);
     }
 }

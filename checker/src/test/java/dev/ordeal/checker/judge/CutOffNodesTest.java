@@ -81,7 +81,26 @@ final class CutOffNodesTest {
                 {"time":1700000000,"process":4,"type":"ok","f":"write","key":"x"}
                 """;
         assertThat(judge(CUT + alsoN1 + read(2, "n3", 2)).sentence())
-                .startsWith("1 of 3 acknowledged writes may be lost; cut-off node: n3 ");
+                .startsWith(
+                        "1 of 3 acknowledged writes may be lost; cut-off node: n3 still answered 1 read; data loss or stale read of x");
+    }
+
+    @Test
+    void aWriteThatCouldNotReachTheNodeIsNotCalledLost() throws Exception {
+        assertThat(judge(CUT + read(2, "n3", 1)).sentence())
+                .contains("; stale read of x: ")
+                .doesNotContain("lost");
+    }
+
+    @Test
+    void aWriteThatCouldReachTheNodeMayBeLost() throws Exception {
+        String mayBeLost = "1 of 2 acknowledged writes may be lost; ";
+        String onlyOutgoing = CUT.replace("[\"n1\",\"n3\"],", "");
+        String writerInMinority = CUT.replace("\"n2\"}", "\"n3\"}");
+
+        assertThat(judge(onlyOutgoing + read(2, "n3", 1)).sentence()).startsWith(mayBeLost);
+        assertThat(judge(CUT + HEALED + read(4, "n3", 1)).sentence()).startsWith(mayBeLost);
+        assertThat(judge(writerInMinority + read(2, "n1", 1)).sentence()).startsWith(mayBeLost);
     }
 
     /// A write that is sent to n3 during the cut, and is acknowledged a second later.

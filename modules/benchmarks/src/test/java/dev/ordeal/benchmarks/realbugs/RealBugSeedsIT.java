@@ -66,7 +66,7 @@ final class RealBugSeedsIT {
         assertThat(KINDS).containsKey(id);
         assertThat(run(requireNonNull(bug.bySeed()).command()))
                 .as(id)
-                .containsPattern("(?m)^VIOLATED: (cut-off node: .+; )?" + KINDS.get(id))
+                .containsPattern("(?m)^VIOLATED: (.+; )?(data loss or )?" + KINDS.get(id))
                 .endsWith("exit code 1");
         if (bug.quietCommand().isPresent()) {
             assertThat(run(bug.quietCommand().get())).as(id).endsWith("exit code 0");

@@ -349,7 +349,7 @@ final class CheckCommandTest {
                         "report: "
                                 + folder
                                 + "/page.html\nVIOLATED: 1 of 1 acknowledged write may be lost; data loss or stale read of x: ")
-                .endsWith(" whether that change survived\n");
+                .endsWith(" cannot tell which\n");
         assertThat(folder.resolve("page.html"))
                 .content()
                 .contains("<title>violated: " + folder + "/b/one.jsonl");

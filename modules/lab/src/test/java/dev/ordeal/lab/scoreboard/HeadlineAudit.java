@@ -34,10 +34,21 @@ final class HeadlineAudit {
                 part ->
                         servedWhileCutOff(
                                         part[1],
-                                        part[2],
+                                        nanos -> isTime(part[2], nanos),
                                         parseLong("0" + part[3]),
                                         parseLong("0" + part[4]))
                                 && isTrue(part[5]));
+        headlines.add(
+                "cut-off node: <node> still (?:acknowledged <n> writes?)?(?: and )?(?:answered <n> reads?)?; <text>",
+                part ->
+                        run.faults().stream()
+                                        .anyMatch(fault ->
+                                                servedWhileCutOff(
+                                                        part[1],
+                                                        nanos -> nanos == fault.from(),
+                                                        parseLong("0" + part[2]),
+                                                        parseLong("0" + part[3])))
+                                && isTrue(part[4]));
         headlines.add(
                 "<text>; the operations? failed with \"<text>\"",
                 part ->
@@ -45,9 +56,7 @@ final class HeadlineAudit {
                                 && evidence.stream()
                                         .allMatch(call ->
                                                 shows(part[2], call.response().path("error"))));
-        headlines.add(
-                "<text>; the record cannot tell whether that change survived",
-                part -> isTrue(part[1]));
+        headlines.add("<text>; the record cannot tell which", part -> isTrue(part[1]));
         headlines.add("wrong final state: <text>", part -> isTrue(part[1]));
         headlines.add("[^:\"]+: <text> \\(at <time>\\)", part -> wasObserved(part[1], part[2]));
         headlines.add(
@@ -84,7 +93,8 @@ final class HeadlineAudit {
         return headlines.isTrue(headline);
     }
 
-    private boolean servedWhileCutOff(String node, String since, long writes, long reads) {
+    private boolean servedWhileCutOff(
+            String node, Predicate<Long> isStart, long writes, long reads) {
         List<Fault> faults = run.faults();
         Predicate<Long> isCutOff =
                 nanos -> {
@@ -103,7 +113,7 @@ final class HeadlineAudit {
         long from =
                 faults.stream()
                         .map(Fault::from)
-                        .filter(nanos -> isTime(since, nanos))
+                        .filter(isStart)
                         .filter(isCutOff)
                         .findFirst()
                         .orElse(Long.MAX_VALUE);
@@ -238,6 +248,19 @@ final class HeadlineAudit {
                         !part[2].equals(part[3])
                                 && recorded(part[1], part[2])
                                 && recorded(part[1], part[3]));
+        breaches.add(
+                OPERATION + " was acknowledged; (at index <n>, <text>, but .*)",
+                part ->
+                        inEvidence(
+                                        named(part[1])
+                                                .and(call ->
+                                                        call.isOk()
+                                                                && run.hasApplied(
+                                                                        "command",
+                                                                        call.command(),
+                                                                        "index",
+                                                                        part[3])))
+                                && breaches.isTrue(part[2]));
         breaches.add(
                 OPERATION + " was acknowledged, but no node ever applied it",
                 part ->
