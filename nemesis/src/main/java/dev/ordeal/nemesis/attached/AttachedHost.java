@@ -174,6 +174,9 @@ final class AttachedHost extends PublishedHost<String> {
         if (containers != null) {
             containers.started(
                     node, commands.ask("ps", () -> ((InContainers) system).container(node)));
+            containers
+                    .findImage(node)
+                    .ifPresent(image -> versions.put("the image of " + node, image));
         }
     }
 

@@ -87,13 +87,14 @@ final class CommandEngine implements ContainerEngine {
                 "{{.HostConfig.PidMode}}|{{.HostConfig.NetworkMode}}|{{.Id}}"
                         + "|{{and .State.Running (not .State.Restarting)}}"
                         + "|{{.State.Paused}}|{{.State.StartedAt}}|{{.State.OOMKilled}}|{{.HostConfig.Memory}}"
+                        + "|{{.Config.Image}} ({{.Image}})"
                         + "{{range $name, $network := .NetworkSettings.Networks}}|{{$name}}"
                         + "|{{$network.IPAddress}}|{{$network.GlobalIPv6Address}}{{end}}";
         // Docker 29 has words for a missing address.
         String[] fields = inspect(container, format).replace("invalid IP", "").split("\\|", -1);
         Map<String, String> ipv4 = new TreeMap<>();
         Map<String, String> ipv6 = new TreeMap<>();
-        for (int i = 8; i + 2 < fields.length; i += 3) {
+        for (int i = 9; i + 2 < fields.length; i += 3) {
             ipv4.put(fields[i], fields[i + 1]);
             ipv6.put(fields[i], fields[i + 2]);
         }
@@ -105,7 +106,7 @@ final class CommandEngine implements ContainerEngine {
                         ContainerEngine.parseTime(fields[5]),
                         Boolean.parseBoolean(fields[6]),
                         !fields[7].equals("0"));
-        return Inspection.of(state, fields[0], fields[1], ipv4, ipv6);
+        return Inspection.of(state, fields[8], fields[0], fields[1], ipv4, ipv6);
     }
 
     private String inspect(String container, String format) throws IOException {

@@ -60,10 +60,12 @@ public interface ContainerEngine {
 
     /// The state and the namespaces of a container.
     ///
+    /// @param image its name, with the id that tells two builds of one tag apart
     /// @param pidMode empty if it has a PID namespace of its own
     /// @param addresses its address on each network; one of IPv6 only where it has no other
     record Inspection(
             State state,
+            String image,
             String pidMode,
             String networkMode,
             SortedMap<String, String> addresses,
@@ -71,6 +73,7 @@ public interface ContainerEngine {
         /// Takes the addresses by network, which are empty where the container has none.
         static Inspection of(
                 State state,
+                String image,
                 String pidMode,
                 String networkMode,
                 Map<String, String> ipv4,
@@ -81,6 +84,7 @@ public interface ContainerEngine {
             addresses.values().removeIf(String::isEmpty);
             return new Inspection(
                     state,
+                    image,
                     pidMode,
                     networkMode,
                     addresses,

@@ -58,6 +58,7 @@ public final class ContainerFaults implements AutoCloseable {
     private final DisturbanceWatch disturbances;
     private final ShiftedClocks clocks = new ShiftedClocks();
     private final Map<NodeId, Node> nodes = new ConcurrentSkipListMap<>();
+    private final Map<NodeId, String> firstImages = new ConcurrentSkipListMap<>();
     private final AtomicInteger nodeCount = new AtomicInteger();
 
     private final HelperLinks links = new HelperLinks(this::findEnds);
@@ -145,6 +146,11 @@ public final class ContainerFaults implements AutoCloseable {
         }
     }
 
+    /// Returns the image from which a node's container was first started; empty if it could not be inspected.
+    public Optional<String> findImage(NodeId id) {
+        return Optional.ofNullable(firstImages.get(id));
+    }
+
     public ShiftedClocks clocks() {
         return clocks;
     }
@@ -181,6 +187,7 @@ public final class ContainerFaults implements AutoCloseable {
                 Inspection found = engine.inspect(container);
                 node.started = found.state();
                 node.isDown = false;
+                firstImages.putIfAbsent(id, found.image());
                 disturbances.noteStarted(id, found);
                 takeOver(node, ContainerAddresses.assigned(found.addresses()));
                 provideHelper(id, node, found);

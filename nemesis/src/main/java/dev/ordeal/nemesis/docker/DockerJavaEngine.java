@@ -130,6 +130,7 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
                         ContainerEngine.parseTime(state.getStartedAt()),
                         Boolean.TRUE.equals(state.getOOMKilled()),
                         Objects.requireNonNullElse(host.getMemory(), 0L) > 0),
+                "%s (%s)".formatted(found.getConfig().getImage(), found.getImageId()),
                 Objects.toString(host.getPidMode(), ""),
                 Objects.toString(host.getNetworkMode(), ""),
                 ipv4,
