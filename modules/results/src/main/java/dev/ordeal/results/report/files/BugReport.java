@@ -184,6 +184,7 @@ public final class BugReport {
                                                 piece.rows() == null
                                                         ? piece.headline()
                                                         : FindingCard.sentence(finding, piece)))
+                        .distinct()
                         .skip(1)
                         .limit(MAX_OTHER_KINDS)
                         .map(other -> "- " + text(other))

@@ -53,7 +53,9 @@ public final class Story {
     private enum Weight {
         SHOWS_IT,
         WRITER,
-        /// A strike or a leader during the operations of the evidence.
+        /// The beginning of a strike that was in force while an operation of the evidence ran.
+        STRIKE_AT_EVIDENCE,
+        /// A strike or a leader between the first and the last operation of the evidence.
         MEANWHILE,
         STRIKE,
         ELECTION,
@@ -109,7 +111,7 @@ public final class Story {
         lines.addAll(course());
         List<NodeFact> logged = violation.nodeFacts.stream().filter(NodeFact::isLogLine).toList();
         if (!logged.isEmpty()) {
-            lines.add(line(violation.atNanos, "what the nodes had written to their logs:"));
+            lines.add(line(violation.atNanos, "the last log lines and messages of the nodes:"));
             logged.forEach(line -> lines.add(INDENT + line.node() + ": " + line.what()));
         }
         trail.proof()
@@ -170,13 +172,22 @@ public final class Story {
                         (run.data().isApplication() && !trail.damage().isEmpty())
                                 ? trail.damage().distanceTo(strike) == 0
                                 : strike.toNanos() >= violation.sinceNanos();
+                Weight weight = meanwhile ? Weight.MEANWHILE : Weight.STRIKE;
                 tell(
                         strike.fromNanos(),
-                        meanwhile ? Weight.MEANWHILE : Weight.STRIKE,
+                        meanwhile && overlapsEvidence(strike) ? Weight.STRIKE_AT_EVIDENCE : weight,
                         strike.begins());
                 tell(strike.toNanos(), meanwhile ? Weight.MEANWHILE : Weight.LIFT, strike.ends());
             }
         }
+    }
+
+    private boolean overlapsEvidence(Timeline.Strike strike) {
+        return violation.operations.stream()
+                .filter(operation -> operation.returnedNanos() != Operation.NEVER)
+                .anyMatch(operation ->
+                        strike.fromNanos() <= operation.returnedNanos()
+                                && strike.toNanos() >= operation.invokedNanos());
     }
 
     /// Nodes that failed, and messages whose delivery was planned individually.
