@@ -62,7 +62,8 @@ record NightReport(Night night, Signatures signatures, Path folder) {
 
     void print(PrintWriter out) {
         out.println();
-        printBugs(night.bugs(), out);
+        night.bugs().forEach(bug -> print(bug, out));
+        printKnownEntries(out);
         listUndecidedRuns().forEach(out::println);
         night.listRemarks().forEach(out::println);
         out.println("page: " + folder.resolve("index.html"));
@@ -70,9 +71,10 @@ record NightReport(Night night, Signatures signatures, Path folder) {
         out.println(night.sentence());
     }
 
-    /// Prints the bugs that fail the job in full, and only the first of everything else.
+    /// Prints all bugs that fail the job, without their stories, and only the first of everything else.
     void printBriefly(PrintWriter out) {
-        printBugs(night.bugs().stream().filter(Bug::failsJob).toList(), out);
+        night.bugs().stream().filter(Bug::failsJob).forEach(bug -> printBriefly(bug, out));
+        printKnownEntries(out);
         BriefLines lines = new BriefLines(BRIEF_LINES);
         lines.addSome(night.warnings().stream().map("warning: "::concat).toList(), 4, "warning%s");
         lines.addSome(
@@ -94,8 +96,17 @@ record NightReport(Night night, Signatures signatures, Path folder) {
         out.println(NightShard.exitCodeOf(night) + ": " + night.sentence());
     }
 
-    private void printBugs(List<Bug> bugs, PrintWriter out) {
-        bugs.forEach(bug -> print(bug, out));
+    private void printBriefly(Bug bug, PrintWriter out) {
+        BugLines.format(bug).forEach(out::println);
+        String sentence = Objects.requireNonNull(bug.example().details()).sentence();
+        out.println("  " + Secrets.KNOWN.masked(Printable.line(sentence)));
+        String command = bug.example().smallestIn(signatures).command();
+        if (!command.isEmpty()) {
+            out.println("  to repeat it: " + Secrets.KNOWN.masked(command));
+        }
+    }
+
+    private void printKnownEntries(PrintWriter out) {
         KnownEntries.suggest(night)
                 .ifPresent(entries -> {
                     out.println(entries.instruction());

@@ -8,6 +8,7 @@ import dev.ordeal.results.night.Bug;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.StoredJson;
+import dev.ordeal.results.report.text.BriefLines;
 import dev.ordeal.search.guided.SearchShard;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.campaign.ShardFile;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 /// @param searches the [SearchShard] of each search, by its title
 record NightShard(Night night, SortedMap<String, JsonNode> searches) {
     private static final String SEARCHES = "searches";
+    private static final int BRIEF_LINES = 6;
 
     /// Keeps the result of a search in the directory of its night, where it outlasts an interruption.
     static void keepSearch(Path nightDirectory, String title, SearchShard search) {
@@ -56,7 +58,8 @@ record NightShard(Night night, SortedMap<String, JsonNode> searches) {
     }
 
     /// Prints each search with the coverage of all shards, and one list of violations.
-    static ExitCode merge(ShardedCampaign campaign, Path results, PrintWriter out) {
+    static ExitCode merge(
+            ShardedCampaign campaign, Path results, boolean showsLists, PrintWriter out) {
         List<NightShard> shards = campaign.shards().stream().map(NightShard::read).toList();
         for (String title :
                 shards.stream()
@@ -69,18 +72,33 @@ record NightShard(Night night, SortedMap<String, JsonNode> searches) {
                     title,
                     file -> Optional.ofNullable(file.results().path(SEARCHES).get(title)),
                     results,
+                    showsLists,
                     out);
         }
         out.println();
         printViolations(shards, out);
         List<ExitCode> codes = new ArrayList<>();
+        List<String> remarks = new ArrayList<>();
+        List<String> verdicts = new ArrayList<>();
         for (int index = 0; index < shards.size(); index++) {
             Night night = shards.get(index).night;
             Shard shard = campaign.shards().get(index).shard();
-            night.listRemarks()
-                    .forEach(remark -> out.printf("shard %s, %s%n", shard, Printable.line(remark)));
-            out.printf("shard %s: %s%n", shard, Printable.line(night.sentence()));
+            for (String remark : night.listRemarks()) {
+                remarks.add("shard %s, %s".formatted(shard, Printable.line(remark)));
+            }
             codes.add(exitCodeOf(night));
+            if (showsLists || codes.getLast() != ExitCode.VALID) {
+                verdicts.add("shard %s: %s".formatted(shard, Printable.line(night.sentence())));
+            }
+        }
+        if (showsLists) {
+            remarks.forEach(out::println);
+            verdicts.forEach(out::println);
+        } else {
+            BriefLines lines = new BriefLines(BRIEF_LINES);
+            lines.addSome(verdicts, 3, "more shard%s without a valid verdict");
+            lines.addSome(remarks, 3, BriefLines.NOTES);
+            lines.toList().forEach(out::println);
         }
         ExitCode worst = ExitCode.worst(codes);
         if (campaign.missing().isEmpty()) {

@@ -221,8 +221,9 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
     }
 
     @Override
-    public ExitCode merge(ShardedCampaign campaign, Path records, PrintWriter out) {
-        return NightShard.merge(campaign, records, out);
+    public ExitCode merge(
+            ShardedCampaign campaign, Path records, boolean showsLists, PrintWriter out) {
+        return NightShard.merge(campaign, records, showsLists, out);
     }
 
     private Rejudging judgeAgain() {

@@ -4,6 +4,7 @@ import dev.ordeal.cli.check.ResultTable;
 import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.ResultsOption;
 import dev.ordeal.cli.terminal.ShardOption;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.workloads.campaign.ShardFile;
 import dev.ordeal.workloads.campaign.ShardedCampaign;
@@ -44,6 +45,8 @@ public final class MergeCommand extends OrdealCommand {
 
     @Mixin private ResultsOption results;
 
+    @Mixin private VerboseOption verbose;
+
     @Override
     public Integer call() throws IOException {
         List<Path> files = new ArrayList<>();
@@ -75,7 +78,9 @@ public final class MergeCommand extends OrdealCommand {
                 switch (shards.getFirst().command()) {
                     case "check" -> ResultTable.print(shards, out());
                     case "run" -> runs(shards);
-                    case "explore" -> SearchMerge.merge(campaign, results.folder(), out());
+                    case "explore" ->
+                            SearchMerge.merge(
+                                    campaign, results.folder(), verbose.showsLists(out()), out());
                     default -> elsewhere(campaign);
                 };
         if (campaign.missing().isEmpty()) {
@@ -87,8 +92,11 @@ public final class MergeCommand extends OrdealCommand {
     }
 
     private ExitCode runs(List<ShardFile> shards) {
-        return SeveralResults.print(
-                shards.stream().map(shard -> shard.results(SeveralResults.class)).toList(), out());
+        List<SeveralResults> parts =
+                shards.stream().map(shard -> shard.results(SeveralResults.class)).toList();
+        return verbose.showsLists(out())
+                ? SeveralResults.print(parts, out())
+                : SeriesPrinter.printMerged(parts, out());
     }
 
     private ExitCode elsewhere(ShardedCampaign campaign) {
@@ -98,6 +106,6 @@ public final class MergeCommand extends OrdealCommand {
             throw new WrongArgument(
                     "these are results of %s, a command that this build of Ordeal lacks", name);
         }
-        return merged.merge(campaign, results.folder(), out());
+        return merged.merge(campaign, results.folder(), verbose.showsLists(out()), out());
     }
 }

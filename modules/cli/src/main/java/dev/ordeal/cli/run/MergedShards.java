@@ -10,5 +10,6 @@ public interface MergedShards {
     /// Prints what one process would have printed for all the work.
     ///
     /// @param records the results directory of the merge
-    ExitCode merge(ShardedCampaign campaign, Path records, PrintWriter out);
+    /// @param showsLists whether the user has asked for the full lists
+    ExitCode merge(ShardedCampaign campaign, Path records, boolean showsLists, PrintWriter out);
 }

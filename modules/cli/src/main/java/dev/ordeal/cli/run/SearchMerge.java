@@ -10,6 +10,7 @@ import dev.ordeal.workloads.campaign.ShardedCampaign;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -17,13 +18,15 @@ import java.util.function.Function;
 public final class SearchMerge {
     private SearchMerge() {}
 
-    static ExitCode merge(ShardedCampaign campaign, Path results, PrintWriter out) {
+    static ExitCode merge(
+            ShardedCampaign campaign, Path results, boolean showsLists, PrintWriter out) {
         SearchSummary merged =
                 print(
                         campaign,
                         campaign.title(),
                         shard -> Optional.of(shard.results()),
                         results,
+                        showsLists,
                         out);
         if (campaign.missing().isEmpty() || merged.exitCode() != ExitCode.VALID) {
             out.println(SearchText.verdict(merged));
@@ -39,6 +42,7 @@ public final class SearchMerge {
             String title,
             Function<ShardFile, Optional<JsonNode>> search,
             Path results,
+            boolean showsLists,
             PrintWriter out) {
         MergedSearch merged = new MergedSearch(title, results);
         for (int index = 0; index < campaign.shards().size(); index++) {
@@ -47,12 +51,18 @@ public final class SearchMerge {
             if (json != null) {
                 SearchShard shard = SearchShard.fromJson(json);
                 merged.add(shard, file.shard().number(), campaign.resultsOf(index));
-                out.printf(
-                        "shard %s: %s%n", file.shard(), Printable.line(shard.summary().sentence()));
+                if (showsLists) {
+                    String sentence = Printable.line(shard.summary().sentence());
+                    out.printf("shard %s: %s%n", file.shard(), sentence);
+                }
             }
         }
         SearchSummary summary = merged.finish(campaign.missing());
-        SearchText.print(summary, out);
+        if (showsLists) {
+            SearchText.print(summary, out);
+        } else {
+            SearchText.printBriefly(summary, List.of(), out);
+        }
         out.println("search report: " + merged.pageFile());
         return summary;
     }

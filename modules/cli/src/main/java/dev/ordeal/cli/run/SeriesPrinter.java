@@ -22,6 +22,7 @@ import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -110,17 +111,60 @@ final class SeriesPrinter {
     }
 
     private void printVerdict(Run run, RunDirectory directory, @Nullable String host) {
-        RunSummary summary = run.summary();
         Path record = directory.path();
         Object place = host == null ? record : host + ":" + record.toAbsolutePath();
-        messages.printf(
-                "seed %s: %s: %s%n",
-                summary.seed(), summary.verdict(), Secrets.KNOWN.masked(summary.sentence()));
+        messages.println(formatVerdict(run));
         if (host == null && SeveralResults.code(run) == ExitCode.VIOLATED) {
             List<String> notes = directory.facts().reservations();
             notes.forEach(note -> messages.println("  note: " + Printable.line(note)));
         }
         messages.println("  record: " + place);
+    }
+
+    private static String formatVerdict(Run run) {
+        RunSummary summary = run.summary();
+        return "seed %s: %s: %s"
+                .formatted(
+                        summary.seed(),
+                        summary.verdict(),
+                        Secrets.KNOWN.masked(summary.sentence()));
+    }
+
+    /// Prints the short form of a series that ran in shards, with its worst runs first, and returns its verdict.
+    static ExitCode printMerged(List<SeveralResults> parts, PrintWriter out) {
+        List<Run> runs = parts.stream().flatMap(part -> part.runs().stream()).toList();
+        List<Run> notValid =
+                runs.stream()
+                        .filter(run -> SeveralResults.code(run) != ExitCode.VALID)
+                        .sorted(
+                                Comparator.comparing(
+                                        run -> SeveralResults.code(run) != ExitCode.VIOLATED))
+                        .toList();
+        for (Run run : notValid.stream().limit(MAX_NAMED_RUNS).toList()) {
+            out.println(Printable.line(formatVerdict(run)));
+            out.println("  record: " + Printable.line(run.name()));
+        }
+        SeveralResults.Total total = SeveralResults.addUp(parts, /* isWhole= */ true);
+        BriefLines lines = new BriefLines(MAX_LINES);
+        lines.add(describeLoad(runs));
+        total.notRun().forEach(lines::add);
+        addRest(lines, total, runs, notValid.size());
+        lines.toList().forEach(out::println);
+        out.println(total.line());
+        return total.code();
+    }
+
+    /// Adds the bounds of the verdict, and counts the runs and excuses that got no line.
+    private static void addRest(
+            BriefLines lines, SeveralResults.Total total, List<Run> runs, int runsNotValid) {
+        lines.addSome(
+                total.bounds().stream().map(Bound::toLine).toList(),
+                MAX_LINES_PER_TOPIC,
+                BriefLines.BOUNDS);
+        lines.count(runsNotValid - MAX_NAMED_RUNS, "more run%s without a valid verdict");
+        lines.count(
+                runs.stream().mapToInt(run -> run.summary().excuses().size()).sum(),
+                BriefLines.EXCUSES);
     }
 
     /// Prints the end of the series, and returns its verdict.
@@ -138,14 +182,7 @@ final class SeriesPrinter {
         if (total.code() != ExitCode.VIOLATED) {
             RunEnding.addMistakes(lines, mistakes, MAX_LINES_PER_TOPIC);
         }
-        lines.addSome(
-                total.bounds().stream().map(Bound::toLine).toList(),
-                MAX_LINES_PER_TOPIC,
-                BriefLines.BOUNDS);
-        lines.count(runsNotValid - MAX_NAMED_RUNS, "more run%s without a valid verdict");
-        lines.count(
-                results.runs().stream().mapToInt(run -> run.summary().excuses().size()).sum(),
-                BriefLines.EXCUSES);
+        addRest(lines, total, results.runs(), runsNotValid);
         lines.toList().forEach(messages::println);
         Path page = terminal.results().resolve("index.html");
         if (Files.exists(page)) {

@@ -141,6 +141,35 @@ final class ShortOutputTest {
 
     @Test
     @Tag("nightly")
+    void theShardsOfASeriesAreMergedIntoItsTotals() {
+        ordeal(0, RUN + " --seeds 1..4 --shard 1/2");
+        ordeal(0, RUN + " --seeds 1..4 --shard 2/2");
+
+        List<String> lines = ordeal(0, "merge");
+
+        assertIsShort(lines, "VALID: 4 valid");
+        assertThat(lines.getFirst()).startsWith("4 runs with ");
+    }
+
+    @Test
+    @Tag("nightly")
+    void aViolatedNightLeavesTheEvidenceToItsPage(@TempDir Path folder) throws IOException {
+        Path suite =
+                Files.writeString(
+                        folder.resolve("suite.yaml"),
+                        "campaigns: {reads: {run: register, cluster: sim, nodes: 3, bug: local-read, faults: 'partition:leader', pace: 1s, time: 4s, rate: 20, runs: 1}}");
+
+        List<String> lines = ordeal(1, "nightly " + suite + " --date 2027-01-02");
+
+        assertThat(lines).hasSizeLessThanOrEqualTo(MAX_LINES);
+        assertThat(lines).filteredOn(line -> line.startsWith("NEW")).hasSize(1);
+        assertThat(String.join("\n", lines))
+                .containsSubsequence("NEW", "stale read", "to repeat it: ", "known:", "report: ")
+                .doesNotContain("lost");
+    }
+
+    @Test
+    @Tag("nightly")
     void aNightCountsItsExcuses(@TempDir Path folder) throws IOException {
         Path suite =
                 Files.writeString(

@@ -37,9 +37,11 @@ public record KnownEntries(String instruction, List<String> lines) {
                     .forEach(seen -> lines.add(formatEntry(seen, findIssue(seen, bug), until)));
         }
         String instruction =
-                "A bug fails the job until it is fixed, or listed with all its ids. To list %s, %s"
+                "To accept %s fixed, %s"
                         .formatted(
-                                failing.size() == 1 ? "this one" : "these",
+                                failing.size() == 1
+                                        ? "this bug until it is"
+                                        : "these bugs until they are",
                                 hasKnown
                                         ? describePlace(failing)
                                         : "add this to the suite file (without the first line, if it has that already):");

@@ -148,7 +148,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                 .toList();
     }
 
-    /// `12 of 40 races, 31 of 164 planned faults; about 5m to go`; empty if the search has no experiments.
+    /// `12 of 40 races, 31 of 164 fault experiments; about 5m to go`; empty if the search has no experiments.
     static String progress(SearchBounds bounds) {
         List<String> parts = new ArrayList<>();
         for (Kind kind : KINDS) {
@@ -174,7 +174,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
             case RACE -> "Races";
             case RETRY -> "Retries";
             case COMPARED_FAULT -> "Faults within requests";
-            case FAULT -> "Planned faults";
+            case FAULT -> "Fault experiments";
             case FURTHER_FAULT -> "Further faults";
         };
     }
@@ -218,7 +218,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                                 isUnlisted ? "; the search is still listing more" : ""));
     }
 
-    /// `Planned faults that are left: 6 at any time, 12 during an election`; empty if none of its experiments is pending.
+    /// `Fault experiments that are left: 6 at any time, 12 during an election`; empty if none of its experiments is pending.
     private static Optional<String> describePending(Account account) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         account.of(Kind.FAULT).stream()
@@ -227,7 +227,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
         return counts.entrySet().stream()
                 .map(count -> count.getValue() + " " + describeMoment(count.getKey()))
                 .reduce((earlier, later) -> earlier + ", " + later)
-                .map("Planned faults that are left: "::concat);
+                .map("Fault experiments that are left: "::concat);
     }
 
     /// Says when the faults of an experiment with this subject strike.

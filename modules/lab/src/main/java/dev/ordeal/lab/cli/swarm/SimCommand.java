@@ -190,7 +190,8 @@ public final class SimCommand extends OrdealCommand implements ComparedWork, Mer
     }
 
     @Override
-    public ExitCode merge(ShardedCampaign campaign, Path records, PrintWriter out) {
+    public ExitCode merge(
+            ShardedCampaign campaign, Path records, boolean showsLists, PrintWriter out) {
         out.println(SystemLine.of(RunSpec.DEFAULT_SYSTEM));
         List<ShardFile> shards = campaign.shards();
         SeedRange all = shards.getFirst().work(SeedRange.class);

@@ -220,8 +220,8 @@ final class RaftDeployment implements Deployment {
         return switch (message) {
             case Message sent ->
                     sent.getClass().getSimpleName() + " of term " + sent.term() + details(sent);
-            case Request request -> "a request that is passed on";
-            case Response response -> "the answer to a request that was passed on";
+            case Request request -> "a forwarded request";
+            case Response response -> "the response to a forwarded request";
             default -> message.toString();
         };
     }
