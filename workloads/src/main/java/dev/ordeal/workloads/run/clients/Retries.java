@@ -31,7 +31,7 @@ public final class Retries {
     private long compared;
     private boolean closed;
 
-    /// For each client whose open call is accompanied by a copy, the answer to that copy; empty if it was not sent.
+    /// For each client whose open call is accompanied by copies, the answer to one that has succeeded; empty if none has.
     private final Map<ClientSlot, CompletableFuture<Optional<Completion>>> copies = new HashMap<>();
 
     Retries(Cluster cluster, Recorder recorder, Duration timeout) {
@@ -46,13 +46,8 @@ public final class Retries {
         CompletableFuture<Optional<Completion>> copy = copies.remove(call.slot());
         if (copy != null && !(first instanceof Completion.Ok)) {
             // The system may have turned this one down because it was working on the copy.
-            Completion unknown =
-                    new Completion.Unknown("sent twice at once, and neither succeeded");
-            var _ =
-                    copy.thenAccept(answer ->
-                            onOutcome.accept(
-                                    answer.filter(Completion.Ok.class::isInstance)
-                                            .orElse(unknown)));
+            Completion unknown = new Completion.Unknown("sent with copies, and none succeeded");
+            var _ = copy.thenAccept(answer -> onOutcome.accept(answer.orElse(unknown)));
             return;
         }
         boolean isRepeated = call.id().isPresent() && !call.retries().isEmpty();

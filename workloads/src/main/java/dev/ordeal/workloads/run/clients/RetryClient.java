@@ -10,6 +10,8 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.workloads.run.recording.Recorder;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -59,13 +61,28 @@ public final class RetryClient implements AutoCloseable {
         return ended;
     }
 
-    /// Sends a change and at once a copy of it, like a client that has stopped waiting for the answer. Completes with whether either
-    /// succeeded.
-    public CompletableFuture<Boolean> sendTwiceAtOnce(Operation change) {
+    /// Sends a change and at once copies of it, like a client that has stopped waiting for the answer. Completes with whether any of
+    /// them succeeded.
+    ///
+    /// @param beforeEachCopy may send requests of other clients
+    public CompletableFuture<Boolean> sendWithCopies(
+            Operation change, int copies, Runnable beforeEachCopy) {
         CompletableFuture<Optional<Completion>> copy = new CompletableFuture<>();
         clients.retries.expectCopyOfNextCall(slot, copy);
         CompletableFuture<Boolean> sent = send(change);
-        return repeatAt(slot.node()).thenAccept(copy::complete).thenCompose(answered -> sent);
+        List<CompletableFuture<Optional<Completion>>> answers = new ArrayList<>();
+        for (int i = 0; i < copies; i++) {
+            beforeEachCopy.run();
+            answers.add(repeatAt(slot.node()));
+        }
+        return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
+                .thenRun(() ->
+                        copy.complete(
+                                answers.stream()
+                                        .flatMap(answer -> answer.join().stream())
+                                        .filter(Completion.Ok.class::isInstance)
+                                        .findFirst()))
+                .thenCompose(answered -> sent);
     }
 
     /// Sends the latest change again under its number, and completes with the answer; empty if it could not be sent.
@@ -97,6 +114,10 @@ public final class RetryClient implements AutoCloseable {
                 };
         recorder.annotate(new RepeatedRequest(process, node.name(), words)::toEvent);
         return Optional.of(answer);
+    }
+
+    public NodeId node() {
+        return slot.node();
     }
 
     public long process() {

@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.workloads.plan.LoadPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.run.clients.Clients;
@@ -63,6 +64,12 @@ final class ProbeCalls {
         return Mistakes.planRound(workload, lacking, freeKeys, this::takeValue);
     }
 
+    /// Whether the workload has changes of this name, and the system does not lack them.
+    boolean hasChange(String f) {
+        return Mistakes.sampleRound(workload, lacking).changeCases().stream()
+                .anyMatch(each -> each.change().get().f().equals(f));
+    }
+
     /// Whether Ordeal knows what the operations of the workload do.
     boolean knowsOperations() {
         return Mistakes.isBuiltIn(workload);
@@ -92,6 +99,12 @@ final class ProbeCalls {
         List<NodeId> nodes = new ArrayList<>(cluster.clientNodes());
         clients.lastWriter().ifPresent(writer -> Collections.rotate(nodes, -nodes.indexOf(writer)));
         return nodes;
+    }
+
+    /// Asks the nodes who leads; empty if none does. Of several leaders, it takes the one with the latest term.
+    CompletableFuture<Optional<NodeId>> findLeader() {
+        return cluster.leaders()
+                .thenApply(leaders -> NodeStatus.newestLeader(leaders).map(NodeStatus::node));
     }
 
     /// Sends an operation if the node has a free client; empty if it has none.

@@ -41,6 +41,10 @@ final class RetryRound {
     private static final Set<String> CUMULATIVE =
             Set.of(Operation.INCREMENT, Operation.APPEND, Operation.ENQUEUE, Operation.TRANSFER);
 
+    /// The copies that follow a change at once. They are so many that two almost surely arrive before the first is applied, and
+    /// with a request of another client between them.
+    private static final int OVERLAPPING_COPIES = 5;
+
     /// A copy that gets no result is sent once more, because the leader may just have changed.
     private static final int ATTEMPTS = 2;
 
@@ -71,7 +75,7 @@ final class RetryRound {
     /// Sends the requests to a node, and completes with whether it has acknowledged them.
     ///
     /// @param isRepeatable tests the name of an operation
-    /// @param overlaps whether a first copy follows without waiting for the answer, where that can show anything
+    /// @param overlaps whether copies follow without waiting for the answer, where that can show anything
     CompletableFuture<Boolean> sendTo(
             NodeId node,
             Function<NodeId, RetryClient> newClient,
@@ -126,9 +130,7 @@ final class RetryRound {
             earlier.add(calls.workload.change(spare.name(), calls.takeValue()));
         }
         Function<Operation, CompletableFuture<Boolean>> sendLast =
-                overlaps && CUMULATIVE.contains(change.f())
-                        ? client::sendTwiceAtOnce
-                        : client::send;
+                overlaps ? last -> sendOverlapping(last, client) : client::send;
         return ProbeCalls.allInTurn(earlier, each -> noteIfDone(each, client.send(each)))
                 .thenCompose(isPrepared ->
                         isPrepared
@@ -138,6 +140,36 @@ final class RetryRound {
                     client.close();
                     return isDone && requests.add(new Request(client, change, key));
                 });
+    }
+
+    /// Sends a change, and copies of it while it is still open, if a second effect can show then. That finds a store which looks for
+    /// a request only among those that it has applied.
+    private CompletableFuture<Boolean> sendOverlapping(Operation change, RetryClient client) {
+        if (CUMULATIVE.contains(change.f())) {
+            return client.sendWithCopies(change, OVERLAPPING_COPIES, () -> {});
+        }
+        boolean canRace =
+                change.f().equals(Operation.WRITE)
+                        && calls.keys.hasFreshProbeKeys()
+                        && calls.hasChange(Operation.CAS);
+        return canRace ? raceWithCas(change, client) : client.send(change);
+    }
+
+    /// Sends a write and its copies while other clients replace its value. If one of those succeeds, the value must never return.
+    private CompletableFuture<Boolean> raceWithCas(Operation write, RetryClient client) {
+        String key = write.requiredKey();
+        List<CompletableFuture<Completion>> replacements = new ArrayList<>();
+        Runnable replace =
+                () ->
+                        calls.sendNow(
+                                        client.node(),
+                                        Operation.cas(key, write.text(), calls.takeValue()))
+                                .ifPresent(replacements::add);
+        CompletableFuture<Boolean> sent = client.sendWithCopies(write, OVERLAPPING_COPIES, replace);
+        return sent.thenCompose(isDone ->
+                        CompletableFuture.allOf(replacements.toArray(CompletableFuture[]::new)))
+                .thenCompose(ended -> read(client.node(), key))
+                .thenCompose(value -> sent);
     }
 
     private CompletableFuture<Boolean> noteIfDone(
@@ -220,6 +252,7 @@ final class RetryRound {
                 .orElseGet(() -> completedFuture(Completion.done()));
     }
 
+    /// Records a violation if the copy has changed its key.
     /// The check of the history finds a second effect, too, but cannot name its cause. A watch may lag, so it is left to that check.
     private void checkUnchanged(Request request, NodeId node, Completion before, Completion after) {
         boolean isWatched =
@@ -243,6 +276,7 @@ final class RetryRound {
         }
     }
 
+    /// Records a violation if the copy of a successful compare-and-set was refused.
     /// A compare-and-set that runs twice changes nothing the second time, but tells its client that it has failed. The status of a
     /// refusal may also stand for "duplicate" or "expired", so it counts only if the older write has got its first answer again.
     private void checkCondition(NodeId node, Map<String, Completion> answersByKind) {
