@@ -9,7 +9,6 @@ import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.Failover;
-import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.workloads.plan.Absences;
 import dev.ordeal.workloads.plan.Absences.Absence;
 import dev.ordeal.workloads.plan.HardestCasePlan;
@@ -209,12 +208,9 @@ final class CatchUpProbe {
         private CompletableFuture<Void> repeatWithRestart(NodeId formerLaggard) {
             // The faults of a takeover have just been lifted, and their nodes must rejoin first.
             return load.waitFor(2 * SETTLE_NANOS)
-                    .thenCompose(rested -> cluster.leaders())
-                    .thenCompose(leaders -> {
-                        NodeId leader =
-                                NodeStatus.newestLeader(leaders)
-                                        .map(NodeStatus::node)
-                                        .orElse(formerLaggard);
+                    .thenCompose(rested -> calls.findLeader())
+                    .thenCompose(found -> {
+                        NodeId leader = found.orElse(formerLaggard);
                         return aimAtFollower(absence.fault(), Optional.of(leader))
                                 .filter(again -> !load.isOver())
                                 .map(this::runWithRestart)
@@ -301,13 +297,15 @@ final class CatchUpProbe {
                             .thenCompose(added -> promoteAndRead());
         }
 
-        /// A system that elects must serve without the laggard, so there the mistake goes on lacking its opportunity.
+        /// Records that the probe is impossible, because the others did not serve without the laggard. A system that elects must serve
+        /// then, so it gets no result, and its run tries again.
         private CompletableFuture<Void> noteNoService() {
             return planner.failover() == Failover.AUTOMATIC
                     ? completedFuture(null)
                     : recordResult(recorder.now(), newReads());
         }
 
+        /// Waits for the snapshot, restarts the laggard, and lets it lead.
         /// Nothing is written before the restart, because each entry brings the node closer to a snapshot of its own.
         private CompletableFuture<Void> restartAfterSnapshot(LongPredicate isOver) {
             return load.waitFor(SETTLE_NANOS)
@@ -356,7 +354,8 @@ final class CatchUpProbe {
             return new KeyReads(calls, load, changes::planReads, spec.seed());
         }
 
-        /// Records no result if the laggard does not answer, or loses its role meanwhile. The run then tries again.
+        /// Reads all keys at the laggard while it leads.
+        /// It records no result if the laggard does not answer, or loses its role meanwhile. The run then tries again.
         private CompletableFuture<Void> readAsLeader(Promotion promotion) {
             long fromNanos = recorder.now();
             KeyReads reads = newReads();
@@ -376,6 +375,7 @@ final class CatchUpProbe {
                     });
         }
 
+        /// Reads all keys at a laggard that has not become the leader.
         /// A follower may answer from its own state, too. Nothing shows that it does, so these reads are no opportunity.
         private CompletableFuture<Void> readAsFollower() {
             KeyReads reads = newReads();

@@ -11,7 +11,6 @@ import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Kill;
 import dev.ordeal.nemesis.fault.Power;
 import dev.ordeal.nemesis.fault.Target;
-import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.workloads.plan.HardestCasePlan;
 import dev.ordeal.workloads.run.clients.RecoveryWait;
 import dev.ordeal.workloads.run.control.LoadTime;
@@ -145,10 +144,9 @@ final class Crashes {
             if (!turn.awaitsFailover || !mayServeWithoutLeader()) {
                 return completedFuture(null);
             }
-            return cluster.leaders()
-                    .thenCompose(leaders ->
-                            NodeStatus.newestLeader(leaders)
-                                    .map(status -> chooseLateNodes(status.node()))
+            return calls.findLeader()
+                    .thenCompose(found ->
+                            found.map(this::chooseLateNodes)
                                     .orElseGet(() -> completedFuture(null)));
         }
 

@@ -7,7 +7,6 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.nemesis.fault.Takeover;
-import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.workloads.plan.Absences;
 import dev.ordeal.workloads.plan.Absences.Absence;
 import dev.ordeal.workloads.run.control.LoadTime;
@@ -55,12 +54,7 @@ record Promotion(
 
     /// Completes with whether this node leads, and no other does in a later term.
     CompletableFuture<Boolean> isLeader(NodeId node) {
-        return findLeader().thenApply(Optional.of(node)::equals);
-    }
-
-    private CompletableFuture<Optional<NodeId>> findLeader() {
-        return cluster.leaders()
-                .thenApply(leaders -> NodeStatus.newestLeader(leaders).map(NodeStatus::node));
+        return calls.findLeader().thenApply(Optional.of(node)::equals);
     }
 
     private CompletableFuture<Boolean> transferTo(NodeId node) {
@@ -85,7 +79,7 @@ record Promotion(
 
     private CompletableFuture<Boolean> takeOver(
             NodeId node, Supplier<CompletableFuture<Void>> task, int attempts) {
-        return findLeader()
+        return calls.findLeader()
                 .thenCompose(leader -> {
                     if (leader.equals(Optional.of(node))) {
                         return task.get().thenApply(done -> true);

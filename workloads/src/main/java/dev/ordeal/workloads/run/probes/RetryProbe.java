@@ -7,7 +7,6 @@ import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.checker.reach.RetryResult;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
-import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.workloads.plan.RetryPlanner;
 import dev.ordeal.workloads.run.clients.Clients;
 import dev.ordeal.workloads.run.clients.RecoveryWait;
@@ -166,8 +165,8 @@ final class RetryProbe {
             return completedFuture(null);
         }
         return tryAmong(List.of(node), limitAttempts(), round::repeatAt)
-                .thenCompose(
-                        isServed -> isServed ? findLeader() : completedFuture(Optional.empty()))
+                .thenCompose(isServed ->
+                        isServed ? calls.findLeader() : completedFuture(Optional.empty()))
                 .thenAccept(leader -> {
                     boolean leads = leader.equals(Optional.of(node));
                     recordIf(leads, Mistake.REPEAT_AFTER_FAILOVER, round);
@@ -176,11 +175,6 @@ final class RetryProbe {
                             Mistake.REPEAT_AFTER_SNAPSHOT,
                             round);
                 });
-    }
-
-    private CompletableFuture<Optional<NodeId>> findLeader() {
-        return cluster.leaders()
-                .thenApply(leaders -> NodeStatus.newestLeader(leaders).map(NodeStatus::node));
     }
 
     /// Sends a round before a strike, and repeats it as soon as the remaining nodes serve again.
@@ -210,7 +204,7 @@ final class RetryProbe {
             CompletableFuture<Void> sent =
                     sendRound(calls.nodes(), limitAttempts(), /* overlaps= */ false)
                             .thenAccept(acknowledged -> round = acknowledged.orElse(null))
-                            .thenCompose(done -> findLeader())
+                            .thenCompose(done -> calls.findLeader())
                             .thenAccept(leader -> formerLeader = leader);
             return recovery.delayStrikesUntil(sent, load)
                     .thenCompose(done -> other.runBeforeStrike());
@@ -257,7 +251,7 @@ final class RetryProbe {
         private CompletableFuture<Boolean> isInSituation() {
             return mistake == Mistake.REPEAT_AFTER_RESTART
                     ? completedFuture(true)
-                    : findLeader()
+                    : calls.findLeader()
                             .thenApply(leader ->
                                     leader.isPresent()
                                             && formerLeader.isPresent()
