@@ -112,7 +112,7 @@ public enum Premise {
 
     /// A removal lasted until the other nodes had served beside the removed one.
     OUTLASTS_REMOVAL(
-            "no removed node kept running for long: use --faults membership --pace 5s, or ordeal explore"),
+            "no removed node kept running for long: use --faults membership,kill without --pace"),
 
     /// The runner sends the operations, and so can aim them at an isolated node.
     CHOOSES_OPERATIONS(

@@ -1,9 +1,15 @@
 package dev.ordeal.checker.reach;
 
+import static java.util.stream.Collectors.counting;
+import static java.util.stream.Collectors.groupingBy;
+
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.StrikeEffects;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /// A situation in which a [ServicePromise] says that the other nodes serve. Each is hardest if it hits the leader. The planner, the
@@ -23,7 +29,7 @@ public enum ServiceCase {
 
     /// An injection that makes a case.
     ///
-    /// @param victims the nodes that it takes away, or whose links it cuts
+    /// @param victims the nodes that it takes away, or that lose the most links
     /// @param reachable the nodes that may be the leader meanwhile, so that a client must ask each of them
     public record Hit(ServiceCase kind, List<String> victims, List<String> reachable) {}
 
@@ -68,8 +74,20 @@ public enum ServiceCase {
             return Optional.of(new Hit(MUTE, senders, quorum.reachable()));
         }
         return cut.stream().allMatch(link -> cut.contains(new Direction(link.to(), link.from())))
-                ? Optional.of(new Hit(BRIDGED, senders, quorum.reachable()))
+                ? Optional.of(new Hit(BRIDGED, listWorstConnected(cut), quorum.reachable()))
                 : Optional.empty();
+    }
+
+    /// Lists the nodes that have lost the most links. In a cluster of even size, a leader on the larger side of a bridge keeps its
+    /// majority. Only one on the smaller side must be replaced, with the vote of a node that still hears it.
+    private static List<String> listWorstConnected(List<Direction> cut) {
+        Map<String, Long> lostLinks =
+                cut.stream().collect(groupingBy(Direction::from, TreeMap::new, counting()));
+        long most = Collections.max(lostLinks.values());
+        return lostLinks.entrySet().stream()
+                .filter(node -> node.getValue() == most)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /// How long the case must last before service counts. A node that is only partly cut off needs time to notice that.

@@ -13,6 +13,12 @@ import java.util.function.Predicate;
 /// Counts the opportunities of the [mistakes of availability][Mistake#OF_SERVICE]. An opportunity is a strike during which the other
 /// nodes have served: a system with such a mistake would not have, and a held strike would have lasted until that was a violation.
 final class ServiceOpportunities {
+    /// How long a removed node must have run beside the members. It disrupts them only after its election timeout.
+    private static final long MIN_REMOVAL_NANOS = 4_000_000_000L;
+
+    /// The members must have served within this time before a removal ended, or they may have stopped meanwhile.
+    private static final long END_OF_REMOVAL_NANOS = 2_000_000_000L;
+
     /// A strike that made a [ServiceCase].
     ///
     /// @param wasServed whether the other nodes served during it
@@ -68,6 +74,9 @@ final class ServiceOpportunities {
 
     /// Whether these nodes acknowledged a change in this time, and did not go on to fail all reads.
     private boolean wasServed(long fromNanos, long toNanos, List<String> nodes) {
+        if (fromNanos >= toNanos) {
+            return false;
+        }
         Calls during =
                 calls.between(fromNanos, toNanos)
                         .where(call -> call.toNanos() <= toNanos && nodes.contains(call.node()));
@@ -93,7 +102,7 @@ final class ServiceOpportunities {
                 : 0;
     }
 
-    /// If the leader is unknown, the case must have hit each node.
+    /// Whether the other nodes served while this case hit the leader. If the leader is unknown, it must have hit each node.
     private boolean wasServedAtLeader(ServiceCase kind) {
         List<Trial> served =
                 trials.stream()
@@ -105,13 +114,15 @@ final class ServiceOpportunities {
                         == goal.probing().nodes().size();
     }
 
-    /// Counts the stretches in which the members served, after a node that was removed had run beside them for some time.
+    /// Counts the stretches at whose end the members served, after a node that was removed had run beside them for some time.
     private long countRemovals() {
         return stretches.stream()
                 .filter(stretch -> stretch.quorum().hasRunningRemovedNode())
                 .filter(stretch ->
                         wasServed(
-                                stretch.fromNanos() + Reach.MIN_ISOLATION_NANOS,
+                                Math.max(
+                                        stretch.fromNanos() + MIN_REMOVAL_NANOS,
+                                        stretch.toNanos() - END_OF_REMOVAL_NANOS),
                                 stretch.toNanos(),
                                 stretch.quorum().members()))
                 .count();

@@ -100,7 +100,8 @@ public final class MemberPlanner {
                 && (canRestart() || canTakeFollowerAway());
     }
 
-    private boolean canRestart() {
+    /// Whether a requested fault can restart a member.
+    public boolean canRestart() {
         return aimRestart(nodes, nodes.getLast(), nodes.getFirst()).isPresent();
     }
 

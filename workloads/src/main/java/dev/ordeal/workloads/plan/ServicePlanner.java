@@ -17,6 +17,9 @@ import java.util.stream.Stream;
 
 /// Works out which [mistakes of availability][Mistake#OF_SERVICE] the run of a plan lists, and which strikes it must hold for them.
 public final class ServicePlanner {
+    private static final long DISRUPTION_NANOS_IN_SIMULATION = 20_000_000_000L;
+    private static final long DISRUPTION_NANOS_IN_REAL_TIME = 5_000_000_000L;
+
     private final Scenario scenario;
     private final RunSpec spec;
     private final Disruptions disruptions;
@@ -50,6 +53,14 @@ public final class ServicePlanner {
             mistakes.add(Mistake.STALLS_BESIDE_REMOVED_NODE);
         }
         return List.copyOf(mistakes);
+    }
+
+    /// Returns how long a probe keeps a bridge or a running removed node. The leader may carry on at first, and the trouble begins
+    /// only when the nodes that miss it call an election.
+    public long computeDisruptionNanos() {
+        return spec.cluster().isRealTime()
+                ? DISRUPTION_NANOS_IN_REAL_TIME
+                : DISRUPTION_NANOS_IN_SIMULATION;
     }
 
     /// Lists the premises of those mistakes that hold as far as the plan can tell.

@@ -39,6 +39,11 @@ record Amnesia(Loss loss, String operation) implements Flaw {
         SNAPSHOT_KEEPS_OLD_SESSIONS(Mistake.REPEAT_AFTER_SNAPSHOT, "partition"),
         RESTART_LOSES_REMOVALS(Mistake.MEMBERS_LOST_IN_RESTART, "membership,kill"),
         RESTART_LOSES_ADDITIONS(Mistake.MEMBERS_LOST_IN_RESTART, "membership,kill"),
+
+        /// It recovers its members only from its own snapshot, or only from the log after that.
+        RESTART_LOSES_RECENT_CHANGES(Mistake.MEMBERS_LOST_IN_RESTART, "membership,kill"),
+        RESTART_LOSES_COMPACTED_CHANGES(Mistake.MEMBERS_LOST_IN_RESTART, "membership,kill"),
+
         SNAPSHOT_LOSES_REMOVALS(Mistake.MEMBERS_LOST_IN_SNAPSHOT, "membership,partition"),
         SNAPSHOT_LOSES_ADDITIONS(Mistake.MEMBERS_LOST_IN_SNAPSHOT, "membership,partition"),
 
@@ -56,10 +61,11 @@ record Amnesia(Loss loss, String operation) implements Flaw {
             this.faults = faults;
         }
 
-        /// A second effect that follows the first at once shows only where effects add up.
+        /// A second effect that follows the first at once shows only where effects add up, or a compare-and-set comes in between.
         private boolean mayShowIn(String operation) {
             return this != CHECKS_ONLY_ON_ARRIVAL
                     || List.of(
+                                    Operation.WRITE,
                                     Operation.INCREMENT,
                                     Operation.APPEND,
                                     Operation.TRANSFER,
@@ -111,6 +117,9 @@ record Amnesia(Loss loss, String operation) implements Flaw {
 
     @Override
     public List<String> workloads() {
+        if (has(Loss.CHECKS_ONLY_ON_ARRIVAL, Operation.WRITE)) {
+            return List.of("register", "kv");
+        }
         return WORKLOADS.getOrDefault(operation, List.of("register", "set", "bank", "queue"));
     }
 

@@ -31,7 +31,13 @@ final class MemberList {
         changes.tailMap(length).clear();
     }
 
-    void noteRestarted() {
+    /// @param compacted how many entries a store with snapshots would no longer have in its log
+    void noteRestarted(int compacted) {
+        if (loss == Loss.RESTART_LOSES_RECENT_CHANGES) {
+            changes.tailMap(compacted).clear();
+        } else if (loss == Loss.RESTART_LOSES_COMPACTED_CHANGES) {
+            changes.headMap(compacted).clear();
+        }
         forget(changes, Loss.RESTART_LOSES_REMOVALS, Loss.RESTART_LOSES_ADDITIONS);
     }
 

@@ -2,8 +2,10 @@ package dev.ordeal.workloads.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.nodes.MemberChanges;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.checker.reach.Premise;
 import dev.ordeal.checker.reach.TestedMistake;
@@ -14,6 +16,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the probes of retries and members with the [PromisingStore]. [MutantsTest] has one mutant for each of their mistakes.
@@ -85,6 +88,23 @@ final class PromisesTest {
             }
         }
         assertThat(runs).filteredOn(run -> run.runOnlyProbes().violated().isEmpty()).isEmpty();
+    }
+
+    @Tag("nightly")
+    @ParameterizedTest
+    @CsvSource({
+        "RESTART_LOSES_RECENT_CHANGES, THREE_NODES",
+        "RESTART_LOSES_RECENT_CHANGES, TWO_SECONDS",
+        "RESTART_LOSES_COMPACTED_CHANGES, THREE_NODES",
+        "RESTART_LOSES_COMPACTED_CHANGES, TWO_SECONDS"
+    })
+    void membersRestartBothBeforeAndAfterACompaction(Amnesia.Loss loss, Setting setting) {
+        Amnesia mutant = new Amnesia(loss, "");
+        MutantRun run = new MutantRun(mutant, "register", mutant.faults(), setting, 1);
+
+        assertThat(run.runOnlyProbes().violated())
+                .extracting(Finding::check)
+                .contains(MemberChanges.NAME);
     }
 
     @Tag("nightly")

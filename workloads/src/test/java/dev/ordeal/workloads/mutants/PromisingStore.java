@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.nemesis.simulated.SimulatedClient;
+import dev.ordeal.nemesis.system.Availability;
 import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.NodeStatus;
@@ -13,8 +14,23 @@ import java.time.Duration;
 import java.util.Optional;
 
 /// The [MutantStore] with two more promises: its clients number their changes, and its members can change.
-public final class PromisingStore extends MutantStore implements Membership, RepeatedRequests {
+public class PromisingStore extends MutantStore implements Membership, RepeatedRequests {
     static final String NAME = "mutant-store-with-promises";
+
+    /// The same store, which also promises to serve while a removed node keeps running.
+    public static final class BesideRemovedNodes extends PromisingStore {
+        static final String NAME = "mutant-store-beside-removed-nodes";
+
+        @Override
+        public String name() {
+            return NAME;
+        }
+
+        @Override
+        public Optional<Availability> availability(int nodes) {
+            return Optional.of(Availability.MAJORITY.besideRemovedNodes());
+        }
+    }
 
     record Numbered(Operation operation, OperationId id) {}
 

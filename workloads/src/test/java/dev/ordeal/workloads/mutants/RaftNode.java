@@ -146,7 +146,7 @@ final class RaftNode implements SimulatedNode {
         this.journal = new Journal(host.disk(), records);
         journal.records().forEach(this::replay);
         replayed = log.size();
-        members.noteRestarted();
+        members.noteRestarted(log.size() - KEPT_ENTRIES);
         heardNanos = now();
         resetTimer();
     }
@@ -393,7 +393,10 @@ final class RaftNode implements SimulatedNode {
     }
 
     private Reply vote(NodeId candidate, RequestVote request) {
-        if (mutant == Mutant.READS_BY_LEASE && now() - heardNanos < variant.electionNanos()) {
+        boolean isLoyal =
+                mutant == Mutant.READS_BY_LEASE
+                        || has(Standstill.Cause.LOYAL_FOLLOWER_REFUSES_VOTES);
+        if (isLoyal && now() - heardNanos < variant.electionNanos()) {
             return new Reply(vote.term, false, 0);
         }
         observe(request.term);

@@ -21,7 +21,11 @@ record Standstill(Cause cause, String faults) implements Flaw {
         DEAF_LEADER_STAYS,
 
         /// A follower that hears both a leader and a candidate answers neither, and that leader keeps leading.
-        CONTEST_BLOCKS_FOLLOWER
+        CONTEST_BLOCKS_FOLLOWER,
+
+        /// A leader without a majority keeps leading, and a follower that hears it refuses to vote. In a cluster of four, the two
+        /// other nodes then cannot elect.
+        LOYAL_FOLLOWER_REFUSES_VOTES
     }
 
     static List<Standstill> all() {
@@ -38,7 +42,8 @@ record Standstill(Cause cause, String faults) implements Flaw {
                                 "partition:one-way",
                                 "partition",
                                 "partition,kill,network"),
-                        withEach(Cause.CONTEST_BLOCKS_FOLLOWER, "partition:bridge"))
+                        withEach(Cause.CONTEST_BLOCKS_FOLLOWER, "partition:bridge"),
+                        withEach(Cause.LOYAL_FOLLOWER_REFUSES_VOTES, "partition:bridge"))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -62,8 +67,14 @@ record Standstill(Cause cause, String faults) implements Flaw {
             case NONE -> null;
             case ELECTION_NEEDS_ALL -> Mistake.STALLS_WITHOUT_NODE;
             case DEAF_LEADER_STAYS -> Mistake.STALLS_UNDER_ONE_WAY_CUT;
-            case CONTEST_BLOCKS_FOLLOWER -> Mistake.STALLS_UNDER_BRIDGE;
+            case CONTEST_BLOCKS_FOLLOWER, LOYAL_FOLLOWER_REFUSES_VOTES ->
+                    Mistake.STALLS_UNDER_BRIDGE;
         };
+    }
+
+    @Override
+    public int nodes() {
+        return cause == Cause.LOYAL_FOLLOWER_REFUSES_VOTES ? 4 : Flaw.super.nodes();
     }
 
     @Override

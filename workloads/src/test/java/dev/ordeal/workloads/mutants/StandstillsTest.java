@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the lines and probes of availability with whole runs of the [MutantStore].
 final class StandstillsTest {
@@ -38,6 +40,41 @@ final class StandstillsTest {
                 .isGreaterThanOrEqualTo(2);
         assertThat(find(Mistake.STALLS_UNDER_BRIDGE, judgement).unmet())
                 .isEqualTo(Premise.LEAVES_BRIDGE);
+    }
+
+    @Test
+    @Tag("nightly")
+    void aRemovalEarnsItsTickOnlyIfItHasLastedForSeconds() {
+        Judgement held = runBesideRemovedNodes("membership:remove-one,kill");
+        Judgement brief = runBesideRemovedNodes("membership:remove-one");
+
+        assertThat(held.verdict()).isInstanceOf(Verdict.Valid.class);
+        assertThat(find(Mistake.STALLS_BESIDE_REMOVED_NODE, held).extent())
+                .matches("checked for [2-9]\\d(\\.\\d+)? s");
+        assertThat(brief.verdict()).isInstanceOf(Verdict.Valid.class);
+        assertThat(find(Mistake.STALLS_BESIDE_REMOVED_NODE, brief).unmet())
+                .isEqualTo(Premise.OUTLASTS_REMOVAL);
+    }
+
+    private static Judgement runBesideRemovedNodes(String faults) {
+        MutantRun run = new MutantRun(Amnesia.NONE, "register", faults, Setting.TWO_SECONDS, 1);
+        return run.run(usual -> run.plan(PromisingStore.BesideRemovedNodes.NAME));
+    }
+
+    @ParameterizedTest
+    @Tag("nightly")
+    @CsvSource({
+        "LOYAL_FOLLOWER_REFUSES_VOTES, FOUR_NODES",
+        "CONTEST_BLOCKS_FOLLOWER, SLOW_ELECTIONS"
+    })
+    void theProbeAloneFindsWhatStopsTheServiceUnderABridge(
+            Standstill.Cause cause, Setting setting) {
+        Standstill mutant = new Standstill(cause, "partition:bridge");
+
+        assertThat(List.of(1, 2, 3, 4))
+                .map(seed -> new MutantRun(mutant, "register", mutant.faults(), setting, seed))
+                .filteredOn(run -> run.runOnlyProbes().violated().isEmpty())
+                .isEmpty();
     }
 
     @Test

@@ -3,7 +3,6 @@ package dev.ordeal.workloads.run.probes;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.reach.MemberComparison;
-import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.cluster.Cluster;
@@ -15,7 +14,10 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 /// Gets the leader's list of members into the record so that it [counts][MemberComparison]: with a write between two equal answers.
-record MemberLists(Cluster cluster, ProbeCalls calls, SpareKey spare, LoadTime load) {
+///
+/// @param patienceNanos how long a comparison waits for any leader to serve
+record MemberLists(
+        Cluster cluster, ProbeCalls calls, SpareKey spare, LoadTime load, long patienceNanos) {
     private static final long INTERVAL_NANOS = 200_000_000L;
 
     /// Completes with the status of a leader that has just served with the members in it; empty if there is none at the moment.
@@ -63,7 +65,7 @@ record MemberLists(Cluster cluster, ProbeCalls calls, SpareKey spare, LoadTime l
     /// Waits for any leader that serves, and completes with it if it has the expected members. One that has others is watched until
     /// the record shows the loss.
     CompletableFuture<Optional<NodeId>> compare(Predicate<NodeStatus> isExpected) {
-        return await(any -> true, calls.polling.patience(Reach.FAILOVER_NANOS))
+        return await(any -> true, calls.polling.patience(patienceNanos))
                 .thenCompose(found ->
                         found.isEmpty() || isExpected.test(found.get())
                                 ? completedFuture(found.map(NodeStatus::node))

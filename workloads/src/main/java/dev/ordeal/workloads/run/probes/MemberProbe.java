@@ -3,6 +3,7 @@ package dev.ordeal.workloads.run.probes;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.events.NodeCaughtUp;
+import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.checker.reach.Reach;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
@@ -13,6 +14,8 @@ import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.workloads.plan.Absences.Absence;
 import dev.ordeal.workloads.plan.MemberPlanner;
 import dev.ordeal.workloads.plan.ProbePlanner;
+import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.ServicePlanner;
 import dev.ordeal.workloads.run.control.LoadTime;
 import dev.ordeal.workloads.run.probes.ProbeStrikes.Running;
 import dev.ordeal.workloads.run.recording.Recorder;
@@ -36,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 /// all members       change, write, writes                        restart
 /// compared                  ^                                ^            ^
 /// ```
+///
+/// A node recovers an old change from its snapshot, and a recent one from its log. So a second removal follows, with a restart
+/// right after its commit.
 ///
 /// It runs before all other strikes, so that no earlier request can undo its changes. Each step completes with the leader, or with empty
 /// if the probe cannot go on.
@@ -63,10 +69,15 @@ final class MemberProbe {
     private final MemberPlanner members;
     private final Cluster cluster;
     private final Recorder recorder;
+    private final ProbeCalls calls;
     private final ProbeStrikes strikes;
     private final LoadTime load;
     private final SpareKey spare;
     private final MemberLists lists;
+
+    /// How long the first removal lasts without another fault. If the system promises that a removed node cannot disrupt the members,
+    /// that node gets the time to try.
+    private final long quietNanos;
 
     /// In the order in which they are chosen as followers, which begins with the next node for the next seed.
     private final List<NodeId> nodes;
@@ -78,7 +89,7 @@ final class MemberProbe {
 
     MemberProbe(
             ProbePlanner planner,
-            long seed,
+            RunSpec spec,
             Cluster cluster,
             Recorder recorder,
             ProbeCalls calls,
@@ -88,12 +99,19 @@ final class MemberProbe {
         this.members = planner.planMembers();
         this.cluster = cluster;
         this.recorder = recorder;
+        this.calls = calls;
         this.strikes = strikes;
         this.load = load;
         this.spare = new SpareKey(calls);
-        this.lists = new MemberLists(cluster, calls, spare, load);
+        ServicePlanner service = planner.planService();
+        boolean isPromised = service.listMistakes().contains(Mistake.STALLS_BESIDE_REMOVED_NODE);
+        this.quietNanos = isPromised ? service.computeDisruptionNanos() : QUIET_NANOS;
+        // If the members must serve beside a removed node, their silence must last until it is a
+        // violation.
+        long patienceNanos = isPromised ? spec.cluster().computeStallNanos() : Reach.FAILOVER_NANOS;
+        this.lists = new MemberLists(cluster, calls, spare, load, patienceNanos);
         this.nodes = new ArrayList<>(cluster.clientNodes());
-        Collections.rotate(nodes, -Math.floorMod(seed, nodes.size()));
+        Collections.rotate(nodes, -Math.floorMod(spec.seed(), nodes.size()));
     }
 
     /// Begins the probe, unless an earlier call has. Completes when all its strikes are lifted.
@@ -106,7 +124,8 @@ final class MemberProbe {
 
     private CompletableFuture<Void> run() {
         var formed = lists.await(status -> status.voters().containsAll(nodes), COMMIT_NANOS);
-        return then(formed, this::removeAndAdd).thenAccept(leader -> {});
+        var added = then(formed, this::removeAndAdd);
+        return then(added, this::removeAndRestartAtOnce).thenAccept(leader -> {});
     }
 
     private static CompletableFuture<Optional<NodeId>> then(
@@ -117,35 +136,65 @@ final class MemberProbe {
     }
 
     private CompletableFuture<Optional<NodeId>> removeAndAdd(NodeId firstLeader) {
-        NodeId node =
-                nodes.stream().filter(each -> !each.equals(firstLeader)).findFirst().orElseThrow();
-        List<NodeId> others = nodes.stream().filter(each -> !each.equals(node)).toList();
-        Change removal = new Change(node, others, status -> !status.voters().contains(node));
+        NodeId node = selectFollower(firstLeader);
+        Change removal = planRemoval(node);
         Change addition = new Change(node, nodes, status -> status.voters().contains(node));
-        Membership fault = members.selectChange().orElseThrow();
-        Course course =
-                Course.of(new Injection.Reconfigured(fault.change(), new TreeSet<>(Set.of(node))));
         CompletableFuture<Running> strike = new CompletableFuture<>();
-        Runnable remove = () -> strike.complete(strikes.begin(fault, course));
+        Runnable remove = () -> strike.complete(beginRemoval(node));
         Supplier<CompletableFuture<Void>> add = () -> strike.thenCompose(Running::lift);
 
         var removed =
                 removal.make(
                         remove,
-                        selectLaggard(others, firstLeader, members.canRemoveWithoutFollower()));
-        var stayed = then(removed, leader -> lists.keepComparing(removal.isListed, QUIET_NANOS));
+                        selectLaggard(
+                                removal.voters, firstLeader, members.canRemoveWithoutFollower()));
+        var stayed = then(removed, leader -> lists.keepComparing(removal.isListed, quietNanos));
         var added =
                 then(
-                        then(stayed, removal::restart),
+                        then(stayed, removal::restartAfterCompaction),
                         leader ->
                                 addition.make(
                                         () -> {
                                             var _ = add.get();
                                         },
-                                        selectLaggard(others, leader, members.rejoinsWithData())));
+                                        selectLaggard(
+                                                removal.voters,
+                                                leader,
+                                                members.rejoinsWithData())));
         return then(
                 added.thenCompose(leader -> add.get().thenApply(lifted -> leader)),
                 addition::restart);
+    }
+
+    /// Removes a node, and restarts the members before they can compact their logs. The load is paused for that.
+    private CompletableFuture<Optional<NodeId>> removeAndRestartAtOnce(NodeId leader) {
+        if (!members.canRestart()) {
+            return completedFuture(Optional.of(leader));
+        }
+        NodeId node = selectFollower(leader);
+        Change removal = planRemoval(node);
+        calls.keys.borrowed.pauseLoad(true);
+        Running strike = beginRemoval(node);
+        return then(lists.await(removal.isListed, Reach.FAILOVER_NANOS), removal::restart)
+                .thenCompose(compared -> {
+                    calls.keys.borrowed.pauseLoad(false);
+                    return strike.lift().thenApply(lifted -> compared);
+                });
+    }
+
+    private NodeId selectFollower(NodeId leader) {
+        return nodes.stream().filter(node -> !node.equals(leader)).findFirst().orElseThrow();
+    }
+
+    private Change planRemoval(NodeId node) {
+        List<NodeId> others = nodes.stream().filter(each -> !each.equals(node)).toList();
+        return new Change(node, others, status -> !status.voters().contains(node));
+    }
+
+    private Running beginRemoval(NodeId node) {
+        Membership fault = members.selectChange().orElseThrow();
+        Injection removal = new Injection.Reconfigured(fault.change(), new TreeSet<>(Set.of(node)));
+        return strikes.begin(fault, Course.of(removal));
     }
 
     private Optional<Absence> selectLaggard(
@@ -159,7 +208,7 @@ final class MemberProbe {
         return strikes.begin(absence.fault(), absence.course());
     }
 
-    /// The removal or the addition.
+    /// Makes one change of the members, which is the removal or the addition of a node, and tests that it stays.
     private final class Change {
         private final NodeId changed;
 
@@ -167,6 +216,7 @@ final class MemberProbe {
         private final List<NodeId> voters;
 
         private final Predicate<NodeStatus> isListed;
+        private boolean hasFilledLogs;
 
         Change(NodeId changed, List<NodeId> voters, Predicate<NodeStatus> isListed) {
             this.changed = changed;
@@ -195,8 +245,7 @@ final class MemberProbe {
         private CompletableFuture<Optional<NodeId>> catchUp(
                 NodeId laggard, Running away, NodeId writer) {
             List<NodeId> present = voters.stream().filter(node -> !node.equals(laggard)).toList();
-            return spare.fillLog(writer, load)
-                    .thenCompose(filled -> strikes.runCompactions(present))
+            return compactLogs(writer, present)
                     .thenCompose(compacted -> load.waitFor(AWAY_NANOS))
                     .thenCompose(due -> {
                         BooleanSupplier hasSeenSnapshot =
@@ -218,6 +267,19 @@ final class MemberProbe {
                                                     return leader;
                                                 }));
                     });
+        }
+
+        private CompletableFuture<Void> compactLogs(NodeId writer, List<NodeId> present) {
+            hasFilledLogs = true;
+            return spare.fillLog(writer, load)
+                    .thenCompose(filled -> strikes.runCompactions(present));
+        }
+
+        /// Restarts the voters when they have had enough writes to compact their logs.
+        CompletableFuture<Optional<NodeId>> restartAfterCompaction(NodeId leader) {
+            return hasFilledLogs || !members.canRestart()
+                    ? restart(leader)
+                    : compactLogs(leader, voters).thenCompose(compacted -> restart(leader));
         }
 
         /// Restarts the voters. If the requested faults crash only single nodes, it restarts one, which must then lead.

@@ -32,6 +32,7 @@ final class ServiceProbes {
     private final LoadTime load;
     private final boolean knowsLeader;
     private final long stallNanos;
+    private final long bridgeNanos;
 
     /// Empty unless the system has promised to serve during faults.
     private final Optional<ServiceFaults> faults;
@@ -52,6 +53,7 @@ final class ServiceProbes {
         this.load = load;
         this.knowsLeader = planner.knowsLeader();
         this.stallNanos = spec.cluster().computeStallNanos();
+        this.bridgeNanos = planner.planService().computeDisruptionNanos();
         this.faults = planner.planService().findProbedFaults();
     }
 
@@ -124,8 +126,13 @@ final class ServiceProbes {
                     calls.nodes().stream()
                             .filter(node -> hit.reachable().contains(node.name()))
                             .toList();
-            long stalledNanos = load.nanos() + stallNanos;
-            return load.waitUntil(inForceNanos + hit.kind().settlingNanos())
+            boolean isBridge = hit.kind() == ServiceCase.BRIDGED;
+            long settledNanos =
+                    inForceNanos + (isBridge ? bridgeNanos : hit.kind().settlingNanos());
+            long stalledNanos = Math.max(load.nanos(), settledNanos) + stallNanos;
+            recovery.setLightLoad(isBridge);
+            return load.waitUntil(settledNanos)
+                    .thenRun(() -> recovery.setLightLoad(false))
                     .thenCompose(settled ->
                             new MajorityWait(calls, rounds, load)
                                     .send(

@@ -72,8 +72,7 @@ final class StrikeProbes implements StrikeProber {
         this.turns = new ProbeTurns(calls, recorder, recovery, load, spec.cluster().isRealTime());
         ProbeStrikes strikes = new ProbeStrikes(scenario, cluster, recorder, load);
         this.retries = retries;
-        this.members =
-                new MemberProbe(planner, spec.seed(), cluster, recorder, calls, strikes, load);
+        this.members = new MemberProbe(planner, spec, cluster, recorder, calls, strikes, load);
         this.isolations =
                 new Isolations(
                         scenario, planner, cluster, recorder, calls, recovery, load, strikes);
