@@ -172,7 +172,8 @@ public final class MemberComparison {
         return low;
     }
 
-    /// While nodes are cut off or paused, a write at another node may have gone to a leader that Ordeal has not seen.
+    /// Whether this write was certainly handled by the leader of the list. While nodes are cut off or paused, a write at
+    /// another node may have gone to a leader that Ordeal has not seen.
     private boolean wentThroughLeader(int write, MembersSeen list) {
         Stream<StrikeRecord> inForce =
                 listStrikesBetween(history.invokedNanos(write), history.returnedNanos(write));
@@ -191,7 +192,7 @@ public final class MemberComparison {
                 .filter(strike -> strike.beganNanos() < toNanos && strike.endedNanos() > fromNanos);
     }
 
-    /// One requested change, until the next request about its node.
+    /// Follows one requested change through the lists of the leaders, until the next request about its node.
     private final class Change {
         private final MemberRequest request;
         private final long endNanos;
@@ -246,20 +247,21 @@ public final class MemberComparison {
                 commitWrite = write;
                 commitTerm = span.list.term();
                 committedChanges++;
-            } else if (write.isPresent() && !isFollowedByChange(span.list)) {
+            } else if (write.isPresent() && !wasAnotherChangeRequestedBefore(span.list)) {
                 noteKept(leader, span.list);
             }
             listedUntilNanos.put(leader, untilNanos);
         }
 
         /// Whether another change was requested before this list. Its entry may have all members, and so repair a loss.
-        private boolean isFollowedByChange(MembersSeen list) {
+        private boolean wasAnotherChangeRequestedBefore(MembersSeen list) {
             return changes.stream()
                     .anyMatch(other ->
                             other.timeNanos() > request.timeNanos()
                                     && other.timeNanos() < list.timeNanos());
         }
 
+        /// Notes that a later leader has the change, and whether it had restarted or got a snapshot since the commit.
         /// Only the restarts of probes count, because the node leads right after them, before a snapshot can repair it.
         private void noteKept(String leader, MembersSeen list) {
             long committedNanos = history.returnedNanos(commitWrite.orElseThrow());

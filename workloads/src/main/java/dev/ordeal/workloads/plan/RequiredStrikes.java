@@ -62,15 +62,15 @@ public final class RequiredStrikes {
             return scenario;
         }
         List<Strike> foreground = strikes.stream().filter(strike -> !isBackground(strike)).toList();
-        Map<Strike, Strike> moved = moveForeground(foreground);
+        Map<Strike, Strike> moved = rescheduleForegroundStrikes(foreground);
         List<Strike> all = new ArrayList<>(moved.values());
-        all.addAll(moveBackground(moved));
+        all.addAll(rescheduleBackgroundStrikes(moved));
         all.sort(Comparator.comparingLong(Strike::atNanos).thenComparingInt(Strike::id));
         return scenario.with(scenario.plan().withStrikes(all));
     }
 
     /// Returns the foreground strikes at their new times, by the planned strike.
-    private Map<Strike, Strike> moveForeground(List<Strike> foreground) {
+    private Map<Strike, Strike> rescheduleForegroundStrikes(List<Strike> foreground) {
         Map<Strike, Strike> moved = new LinkedHashMap<>();
         List<Slot> slots =
                 foreground.stream()
@@ -101,7 +101,7 @@ public final class RequiredStrikes {
 
     /// Returns the background strikes. They keep their times, unless they are [paired][ClockPairing] with a foreground strike that
     /// has moved. An optional one is left out if it then overlaps another of its kind.
-    private List<Strike> moveBackground(Map<Strike, Strike> movedForeground) {
+    private List<Strike> rescheduleBackgroundStrikes(Map<Strike, Strike> movedForeground) {
         List<Strike> candidates =
                 strikes.stream()
                         .filter(RequiredStrikes::isBackground)

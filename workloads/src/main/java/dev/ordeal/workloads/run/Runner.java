@@ -345,7 +345,7 @@ public final class Runner {
         return new Progress(
                 new Progress.Stage(
                         phase,
-                        phase == RunPhase.LOAD ? timetable.measureLeftNanos() : 0,
+                        phase == RunPhase.LOAD ? timetable.measureRemainingLoadNanos() : 0,
                         cluster.findWait().or(readiness.waits()::findCurrent),
                         scheduler.nanos()),
                 new Progress.Counts(clients.ok, clients.failed, clients.unknown),

@@ -40,7 +40,9 @@ public record CpuWait(long runningNanos, long waitingNanos) {
         return 100 * waitingNanos / Math.max(1, waitingNanos + runningNanos);
     }
 
-    /// Whether these times, of a period of this length, are so near an overload that the rate should not stay as high.
+    /// Whether the thread has waited for a CPU so much that the rate should be lowered before the machine is overloaded.
+    ///
+    /// @param periodNanos the length of the period in which these times were measured
     public boolean isNearOverload(long periodNanos) {
         return computeWaitingPercent() >= NEAR_OVERLOAD_PERCENT
                 && waitingNanos >= MIN_SHARE_OF_LOAD / 2 * periodNanos;

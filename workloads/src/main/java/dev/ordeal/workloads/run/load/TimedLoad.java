@@ -139,7 +139,8 @@ final class TimedLoad implements Load {
     }
 
     private boolean awaitsRequiredStrikes(RequiredFirst required) {
-        return (required.countPending() > 0 || required.measureLeftNanos() > 0) && !isTooSlow();
+        return (required.countPending() > 0 || required.measureRemainingLoadNanos() > 0)
+                && !isTooSlow();
     }
 
     private boolean isTooSlow() {

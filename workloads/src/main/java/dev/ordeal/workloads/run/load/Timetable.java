@@ -265,9 +265,12 @@ public final class Timetable {
     }
 
     /// Returns how much of the planned time of the load is left; 0 if it is up.
-    public long measureLeftNanos() {
+    public long measureRemainingLoadNanos() {
         return Math.max(
-                0, requiredFirst == null ? -exceededNanos() : requiredFirst.measureLeftNanos());
+                0,
+                requiredFirst == null
+                        ? -exceededNanos()
+                        : requiredFirst.measureRemainingLoadNanos());
     }
 
     /// Whether a planned kind of fault has not taken effect yet, or other work holds the load open.

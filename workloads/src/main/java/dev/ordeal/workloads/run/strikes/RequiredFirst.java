@@ -69,7 +69,7 @@ public final class RequiredFirst implements StrikeOrder {
     }
 
     /// Returns how much of the planned load is left; negative if its time is up.
-    public long measureLeftNanos() {
+    public long measureRemainingLoadNanos() {
         return plannedNanos - measureUsedNanos();
     }
 
