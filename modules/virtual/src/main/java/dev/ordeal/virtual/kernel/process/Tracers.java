@@ -76,7 +76,8 @@ public final class Tracers {
         if (target == null) {
             return ESRCH;
         }
-        if (!target.process.program.equals(program) || target.process.space != caller.process.space) {
+        if (!target.process.program.equals(program)
+                || target.process.space != caller.process.space) {
             return caller.refuse("", ENOSYS);
         }
         if (target.process == caller.process
