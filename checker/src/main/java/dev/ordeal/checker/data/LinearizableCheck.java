@@ -216,7 +216,8 @@ public record LinearizableCheck(
                 new DamageSurvey(name, run.history(), model, isCommitted, bounds.start())
                         .survey(keys);
         // An amount already says how many keys are damaged.
-        int others = evidence.getFirst().damage() == null ? keys.size() - 1 : 0;
+        int others =
+                evidence.stream().allMatch(piece -> piece.damage() == null) ? keys.size() - 1 : 0;
         String more = others == 0 ? "" : " (and %s)".formatted(Plural.plain(others, "more key"));
         if (model instanceof Bank bank && run.expectations().minimumOperations() == 0) {
             more += BankSnapshots.overdraftHint(bank, run.history());

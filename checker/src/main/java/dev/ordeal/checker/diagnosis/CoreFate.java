@@ -47,6 +47,14 @@ public final class CoreFate {
                         .mapToObj(history::operation)
                         .toList();
         Object value = survival.isRead(newer.index()) ? seen(newer) : written(newer);
+        // Such a read only contradicts a refused compare-and-set, so no acknowledged write is
+        // missing.
+        if (survival.isRead(reader.index())
+                && survival.isAcknowledgedChange(newer.index())
+                && Core.answered(reader)
+                && seen(reader).equals(value)) {
+            return Fate.SURVIVED;
+        }
         List<Operation> untilRewritten =
                 later.stream()
                         .filter(it -> it.index() > reader.index())

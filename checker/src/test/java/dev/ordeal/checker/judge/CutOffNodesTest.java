@@ -93,6 +93,20 @@ final class CutOffNodesTest {
     }
 
     @Test
+    void aReadOfTheLastAcknowledgedWriteIsNoSignOfALoss() throws Exception {
+        String refusalAfterUnansweredWrite =
+                """
+                {"time":1300000000,"process":2,"type":"invoke","f":"write","key":"x","value":3,"node":"n1"}
+                {"time":1400000000,"process":2,"type":"info","f":"write","key":"x","value":3}
+                {"time":1500000000,"process":3,"type":"invoke","f":"cas","key":"x","value":[2,4],"node":"n1"}
+                {"time":1600000000,"process":3,"type":"fail","f":"cas","key":"x","value":[2,4],"error":"mismatch","observed":true}
+                """;
+        Verdict verdict = judge(CUT + refusalAfterUnansweredWrite + read(2, "n2", 2));
+        assertThat(verdict).isInstanceOf(Verdict.Violated.class);
+        assertThat(verdict.sentence()).doesNotContain("lost", "loss");
+    }
+
+    @Test
     void aWriteThatCouldReachTheNodeMayBeLost() throws Exception {
         String mayBeLost = "1 of 2 acknowledged writes may be lost; ";
         String onlyOutgoing = CUT.replace("[\"n1\",\"n3\"],", "");

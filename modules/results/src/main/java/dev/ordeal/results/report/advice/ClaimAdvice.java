@@ -5,6 +5,7 @@ import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.results.report.findings.Findings;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +28,11 @@ public final class ClaimAdvice {
                         .orElse(Long.MAX_VALUE);
         return judgement.violated().stream()
                 .filter(finding -> finding.check().equals(CHECK_BY_WORKLOAD.get(workload)))
-                .flatMap(finding -> Findings.evidence(finding).stream())
+                .map(Findings::evidence)
+                // No claim allows a store to lose writes.
+                .filter(pieces ->
+                        pieces.stream().noneMatch(piece -> piece.kind().equals(Damage.LOST_WRITE)))
+                .flatMap(List::stream)
                 .filter(piece -> MAY_BE_STALE.contains(piece.kind()))
                 .filter(piece ->
                         piece.operations().stream()
