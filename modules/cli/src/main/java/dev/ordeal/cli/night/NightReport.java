@@ -74,7 +74,6 @@ record NightReport(Night night, Signatures signatures, Path folder) {
     /// Prints all bugs that fail the job, without their stories, and only the first of everything else.
     void printBriefly(PrintWriter out) {
         night.bugs().stream().filter(Bug::failsJob).forEach(bug -> printBriefly(bug, out));
-        printKnownEntries(out);
         BriefLines lines = new BriefLines(BRIEF_LINES);
         lines.addSome(night.warnings().stream().map("warning: "::concat).toList(), 4, "warning%s");
         lines.addSome(
@@ -92,6 +91,7 @@ record NightReport(Night night, Signatures signatures, Path folder) {
         lines.count(excuses, BriefLines.EXCUSES);
         lines.count(night.notes().size() - excuses, BriefLines.NOTES);
         lines.toList().forEach(out::println);
+        printKnownEntries(out);
         out.println("report: " + folder.resolve("index.html"));
         out.println(NightShard.exitCodeOf(night) + ": " + night.sentence());
     }
