@@ -43,7 +43,8 @@ public final class BugIdMigration {
                                 OldSites.withoutCaller(finding, evidence),
                                 OldSites.ofJsonLogLines(finding, evidence),
                                 OldSites.inPartitions(finding, evidence),
-                                OldSites.ofLastWords(evidence))
+                                OldSites.ofLastWords(evidence),
+                                OldSites.ofOneAccess(finding, evidence))
                         .flatMap(sites -> sites)
                         .filter(site -> !site.equals(evidence.site()))
                         .map(Symptoms::of);

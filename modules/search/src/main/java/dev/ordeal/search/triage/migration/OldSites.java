@@ -16,12 +16,10 @@ import java.util.stream.Stream;
 final class OldSites {
     private OldSites() {}
 
-    /// 0.3.0 named no caller of a function that wraps a library. Nor did 0.7.0 name [the second function of a race][#ofOneAccess].
+    /// 0.3.0 named no caller of a function that wraps a library.
     static Stream<FailureSite> withoutCaller(Finding finding, Evidence evidence) {
-        return Stream.concat(
-                siteOfFailure(finding, evidence)
-                        .map(site -> withFrame(site, site.frame().split(", called from ", 2)[0])),
-                ofOneAccess(finding, evidence));
+        return siteOfFailure(finding, evidence)
+                .map(site -> withFrame(site, site.frame().split(", called from ", 2)[0]));
     }
 
     /// 0.3.0 read no trace within a JSON log line, and took the whole line for the message.
@@ -68,7 +66,7 @@ final class OldSites {
     }
 
     /// 0.7.0 named a race by the access that its report has first, which may be either.
-    private static Stream<FailureSite> ofOneAccess(Finding finding, Evidence evidence) {
+    static Stream<FailureSite> ofOneAccess(Finding finding, Evidence evidence) {
         return siteOfFailure(finding, evidence)
                 .filter(site -> List.of("data race", "lock-order-inversion").contains(site.error()))
                 .flatMap(site ->
