@@ -210,7 +210,9 @@ final class RepeatableTest {
         List<Throwable> thrown = run("aHitIsLost");
         assertThat(thrown).singleElement().isInstanceOf(AssertionFailedError.class);
         String first = thrown.getFirst().toString();
-        assertThat(first).contains("VIOLATED: impossible count").contains("-Dordeal.seed=");
+        assertThat(first)
+                .containsPattern("VIOLATED: lost at least \\d+ of \\d+ acknowledged increments")
+                .contains("-Dordeal.seed=");
         String seed = first.replaceFirst("(?s).*-Dordeal.seed=(\\d+).*", "$1");
         Path runs = folder.resolve("dev.ordeal.junit.RepeatableTest.Users.aHitIsLost");
         for (int number = 2; number <= 3; number++) {
