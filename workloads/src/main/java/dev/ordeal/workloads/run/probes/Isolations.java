@@ -114,24 +114,27 @@ final class Isolations {
                         plan.listLeaderSides());
     }
 
-    /// Waits until a deposed leader has stepped down, so that it is not isolated as a follower while it still takes itself for the leader.
+    /// Waits until exactly one node leads. A deposed leader must step down, or it would be isolated as a follower. And a node that
+    /// returns with a high term may have caused an election, during which no strike can be aimed at the leader.
     CompletableFuture<Void> awaitSingleLeader() {
         return knowsLeader && seesLeadersStepDown
                 ? recovery.delayStrikesUntil(
-                        awaitSingleLeader(calls.polling.patience(STEP_DOWN_NANOS)), load)
+                        awaitSingleLeader(calls.polling.patience(STEP_DOWN_NANOS + failoverNanos)),
+                        load)
                 : completedFuture(null);
     }
 
     private CompletableFuture<Void> awaitSingleLeader(LongPredicate isOver) {
         return cluster.leaders()
                 .thenCompose(leaders -> {
-                    if (leaders.size() <= 1 || load.isOver()) {
+                    if (leaders.size() == 1 || load.isOver()) {
                         return completedFuture(null);
                     }
-                    seesLeadersStepDown = !isOver.test(load.nanos());
-                    return seesLeadersStepDown
-                            ? calls.polling.pause().thenCompose(later -> awaitSingleLeader(isOver))
-                            : completedFuture(null);
+                    if (isOver.test(load.nanos())) {
+                        seesLeadersStepDown = leaders.isEmpty();
+                        return completedFuture(null);
+                    }
+                    return calls.polling.pause().thenCompose(later -> awaitSingleLeader(isOver));
                 });
     }
 
@@ -190,6 +193,10 @@ final class Isolations {
 
         private @Nullable IsolationProbe probe;
         private boolean hitsLeader;
+
+        /// False if the system tells its leader, but named none at this strike. The verdict then takes no victim for the leader.
+        private boolean countsForLeader;
+
         private long inForceNanos;
 
         Isolation(ProbeTurns.Turn turn, Disruption disruption, Optional<NodeId> leader) {
@@ -295,6 +302,8 @@ final class Isolations {
             }
             Optional<NodeId> isolatedLeader = findIsolatedLeader();
             hitsLeader = isolatedLeader.isPresent();
+            countsForLeader =
+                    hitsLeader && (!knowsLeader || recorder.lastStruckLeader().isPresent());
             calls.keys.borrowed.useUnchanged();
             var unused = load.over().runAfterEither(lifted, () -> lifted.complete(null));
             List<NodeId> side = new ArrayList<>(victims);
@@ -332,7 +341,7 @@ final class Isolations {
                         boolean isFinished =
                                 isSent && !time.isOver() && (hitsLeader || !isStandoff);
                         turn.recordIfFinished(isFinished);
-                        if (isFinished && hitsLeader && turn.counts) {
+                        if (isFinished && countsForLeader && turn.counts) {
                             choice.noteLeaderProbed(victims.size());
                         }
                     });
