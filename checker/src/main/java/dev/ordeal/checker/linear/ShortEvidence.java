@@ -173,7 +173,7 @@ public final class ShortEvidence<S> {
     /// Finds the reads without any one of which the misfit has a place. A wrong answer often fits some unlikely order, and only a later,
     /// correct one does not. The order before the cut is kept, so that each search is short.
     private List<Integer> findContradicting(List<Integer> reads, int cut, S stateAtCut) {
-        Model<S> continued = Model.of(model.name(), stateAtCut, model::step);
+        Model<S> continued = new ContinuedModel<>(model, stateAtCut);
         int now = part.returnRank(misfit);
         BitSet tail = new BitSet();
         IntStream.range(0, part.size()).filter(i -> part.invokeRank(i) < now).forEach(tail::set);
