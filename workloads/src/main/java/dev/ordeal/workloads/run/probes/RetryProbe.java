@@ -67,9 +67,18 @@ final class RetryProbe {
         if (!planner.hasProbe()) {
             return completedFuture(null);
         }
-        return sendRound(calls.nodes(), limitAttempts(), /* overlaps= */ true)
+        return sendFurtherOverlaps()
+                .thenCompose(
+                        done -> sendRound(calls.nodes(), limitAttempts(), /* overlaps= */ true))
                 .thenCompose(sent ->
                         sent.map(this::repeatAtTwoNodes).orElseGet(() -> completedFuture(null)));
+    }
+
+    /// Sends a round only for its overlapping copies, because those of one round may all arrive too late. It needs fresh keys.
+    private CompletableFuture<?> sendFurtherOverlaps() {
+        return calls.keys.hasFreshProbeKeys()
+                ? sendRound(calls.nodes(), limitAttempts(), /* overlaps= */ true)
+                : completedFuture(null);
     }
 
     private LongPredicate limitAttempts() {
