@@ -40,11 +40,18 @@ public record Judgement(List<Finding> findings) {
     }
 
     /// The same findings, with the worst damage before the other violations, where it gives the verdict its sentence.
+    /// If several checks have found lost data, the one that knows of the most comes first.
     public Judgement worstFirst() {
+        Comparator<Finding> bySeverity = Comparator.comparing(Severity::of);
         return violated().stream()
-                .min(Comparator.comparing(Severity::of))
+                .min(bySeverity.thenComparingLong(finding -> -countLosses(finding)))
                 .map(worst -> startingWith(worst.check()))
                 .orElse(this);
+    }
+
+    private static long countLosses(Finding violated) {
+        Damage damage = ((Verdict.Violated) violated.verdict()).evidence().getFirst().damage();
+        return damage != null && damage.fate() == Damage.Fate.LOST ? damage.count() : 0;
     }
 
     private Stream<Finding> ranked() {

@@ -4,15 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.results.page.Browser;
 import dev.ordeal.results.page.BrowserTab;
-import dev.ordeal.results.record.RunDirectory;
-import dev.ordeal.results.record.TriageNotes;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,8 +45,7 @@ final class PicturesIT {
 
     @Test
     void theLostWriteOfTheRaftGuide() throws Exception {
-        // The guide follows the evidence in the nodes' logs, and not what the clients saw.
-        openReport("raft", TriageNotes.NONE.withCheck("commit")::write);
+        openReport("raft");
 
         takeReportPicture("raft-report", ".banner", "#evidence figure");
         takeReportPicture("timeline", "#timeline", "#faults");
@@ -103,13 +99,8 @@ final class PicturesIT {
 
     /// Unpacks a stored run, and lets today's Ordeal write its report.
     private void openReport(String name) throws Exception {
-        openReport(name, _ -> {});
-    }
-
-    private void openReport(String name, Consumer<RunDirectory> prepare) throws Exception {
         Path run = folder.resolve(name);
         unpack(STORED.resolve(name + ".zip"), run);
-        prepare.accept(new RunDirectory(run));
         runOrdeal(1, "check", name);
         tab.open(run.resolve("report.html"), WIDTH);
     }
