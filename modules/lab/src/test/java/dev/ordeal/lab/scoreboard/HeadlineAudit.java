@@ -58,7 +58,7 @@ final class HeadlineAudit {
                                                 shows(part[2], call.response().path("error"))));
         headlines.add("<text>; the record cannot tell which", part -> isTrue(part[1]));
         headlines.add("wrong final state: <text>", part -> isTrue(part[1]));
-        headlines.add("[^:\"]+: <text> \\(at <time>\\)", part -> wasObserved(part[1], part[2]));
+        headlines.add("[^:;\"]+: <text> \\(at <time>\\)", part -> wasObserved(part[1], part[2]));
         headlines.add(
                 "[a-z ]+ of ((?:k|round )[^:]+): <text>(?: \\(and \\d+ more keys?\\))?",
                 part ->
@@ -71,7 +71,8 @@ final class HeadlineAudit {
                 part ->
                         run.firstDifference() == parseLong(part[2] + part[4])
                                 && breaches.isTrue(part[1] + part[3]));
-        headlines.add("[^:\"]+: <text>", part -> breaches.isTrue(part[1]));
+        // A title has no semicolon, so it cannot swallow a false amount of damage.
+        headlines.add("[^:;\"]+: <text>", part -> breaches.isTrue(part[1]));
         headlines.add(
                 "no read was answered in the <time> after the last fault was healed",
                 part -> {
