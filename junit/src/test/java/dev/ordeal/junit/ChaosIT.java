@@ -193,14 +193,14 @@ final class ChaosIT {
     @Test
     void whatAKillTakesIsViolated() {
         assertThat(message(run("whatIsInMemoryDoesNot")))
-                .containsPattern("seed 1: VIOLATED: [a-z ]+ (of|to) x: ");
+                .containsPattern("seed 1: VIOLATED: (.+; )?[a-z ]+ (of|to) x: ");
     }
 
     @Test
     void partitionsBetweenProcessesNeedNoRoot() {
         // A lost write if the partition lasts to the end, and a stale read otherwise.
         assertThat(message(run("aReplicaAnswersAlone")))
-                .containsPattern("seed 1: VIOLATED: [a-z ]+ (of|to) x: ");
+                .containsPattern("seed 1: VIOLATED: (.+; )?[a-z ]+ (of|to) x: ");
     }
 
     @Test

@@ -80,12 +80,12 @@ final class ReleasedSearchesIT extends StoredProjectTests {
                 .endsWith("exit code 1");
     }
 
-    /// The search of the store may also find other anomalies, which are new.
+    /// The search of the store may also find other anomalies, which are new. So is a missed write whose fate the record cannot tell.
     @Test
     void theNextNightKnowsBothBugsAndListsBothNights() throws Exception {
         assertThat(ordeal("nightly suite.yaml --date 2026-12-02 --revision two --results night"))
                 .contains("KNOWN " + LOST_UPDATE, "KNOWN " + STALE_READ)
-                .doesNotContainPattern("NEW .*(serial|stale read)");
+                .doesNotContainPattern("NEW .*(serial|: stale read)");
 
         assertThat(project().resolve("night/index.html"))
                 .content()

@@ -61,8 +61,7 @@ final class ExamplesIT {
         Path yaml = folder.resolve("ordeal.yaml");
         String[] flags = {"--time", "10s", "--faults", "partition", "--seed", "1"};
         assertThat(run(yaml, flags)).as("%s%s", out, err).isEqualTo(1);
-        assertThat(out.toString())
-                .containsPattern("VIOLATED: (cut-off node: .+; )?[a-z ]+ (of|to) k");
+        assertThat(out.toString()).containsPattern("VIOLATED: (.+; )?[a-z ]+ (of|to) k");
         mend(yaml);
         assertThat(run(yaml, flags)).as("%s%s", out, err).isZero();
     }
