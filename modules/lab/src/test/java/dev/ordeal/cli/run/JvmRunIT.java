@@ -210,7 +210,11 @@ final class JvmRunIT {
                 .as("%s%s", out, err)
                 .isEqualTo(1);
 
-        assertThat(out.toString()).containsPattern("seed \\d+: violated: aborted read of k");
+        // On other keys, the refusal of a second attempt looks like a lost write, which comes
+        // first.
+        assertThat(folder.resolve("results/latest/verdict.json"))
+                .content()
+                .contains("aborted read of k");
     }
 
     /// The store of the example, whose nodes do this first.
