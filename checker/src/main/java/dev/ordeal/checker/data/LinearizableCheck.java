@@ -213,8 +213,7 @@ public record LinearizableCheck(
         }
         IntPredicate isCommitted = operation -> committed.apply(run).hasKept(operation);
         List<Evidence> evidence =
-                new DamageSurvey(name, run.history(), model, isCommitted, bounds.start())
-                        .survey(keys);
+                new DamageSurvey(name, run.history(), model, isCommitted, bounds).survey(keys);
         // An amount already says how many keys are damaged.
         int others =
                 evidence.stream().allMatch(piece -> piece.damage() == null) ? keys.size() - 1 : 0;

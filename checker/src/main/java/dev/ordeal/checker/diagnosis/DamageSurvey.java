@@ -4,6 +4,7 @@ import dev.ordeal.checker.Damage;
 import dev.ordeal.checker.Damage.Fate;
 import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Severity;
+import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.history.History;
@@ -53,6 +54,7 @@ public final class DamageSurvey {
     private final History history;
     private final Model<?> model;
     private final Budget budget;
+    private final Budget explaining;
     private final Diagnoser diagnoser;
     private final Survival survival;
     private final Map<Fate, Tally> tallies = new EnumMap<>(Fate.class);
@@ -73,11 +75,12 @@ public final class DamageSurvey {
             History history,
             Model<?> model,
             IntPredicate isCommitted,
-            Budget budget) {
+            Bounds bounds) {
         this.check = check;
         this.history = history;
         this.model = model;
-        this.budget = budget;
+        budget = bounds.start();
+        explaining = bounds.startExplaining();
         diagnoser = new Diagnoser(history);
         survival = new Survival(history, diagnoser.lossOrLag, isCommitted);
     }
@@ -337,7 +340,12 @@ public final class DamageSurvey {
     }
 
     private Optional<Evidence> decideWith(Violated key, IntPredicate keepsRead) {
-        return FewerReads.findViolation(key.part, model, keepsRead, budget.part(STEPS_TO_DECIDE))
+        return FewerReads.findViolation(
+                        key.part,
+                        model,
+                        keepsRead,
+                        budget.part(STEPS_TO_DECIDE),
+                        explaining.part(STEPS_TO_DECIDE))
                 .map(result -> {
                     Decision.NotLinearizable violated =
                             (Decision.NotLinearizable) result.decision();

@@ -15,8 +15,9 @@ public final class FewerReads {
     /// Finds a violation among the changes of a part and some of its reads; empty if there is none, or the budget is used up.
     ///
     /// @param keepsRead gets the index in the history of each operation that changes nothing
+    /// @param explaining limits the minimization of the evidence
     public static Optional<PartResult> findViolation(
-            Part part, Model<?> model, IntPredicate keepsRead, Budget budget) {
+            Part part, Model<?> model, IntPredicate keepsRead, Budget budget, Budget explaining) {
         int[] kept =
                 IntStream.range(0, part.size())
                         .filter(i -> !isRead(part, i, model) || keepsRead.test(part.operation(i)))
@@ -29,7 +30,7 @@ public final class FewerReads {
         PartResult result =
                 Linearizability.decide(part.weakened(kept, all), model, Engines.ALL, budget.part());
         return result.decision() instanceof Decision.NotLinearizable
-                ? Optional.of(Linearizability.explained(result, model, budget.part()))
+                ? Optional.of(Linearizability.explained(result, model, explaining.part()))
                 : Optional.empty();
     }
 
