@@ -58,14 +58,7 @@ public record SimulatedExecutor(Cancellation cancellation) implements Executor {
                         Simulation.cluster(scenario, IN_MEMORY, time, false, null)) {
             Runner runner = carryOut(scenario, cluster, time, history);
             Deployment nodes = cluster.deployment();
-            long healing = ClusterKind.SIM.healing().toNanos();
-            Expectations expected =
-                    new Expectations(List.of(), MINIMUM_OPERATIONS, ORIGIN_NANOS, healing);
-            // A run that was stopped has no end, as in its files.
-            RecordState state = new RecordState(true, List.of(), List.of(), List.of());
-            RunRecord run =
-                    new RunRecord(
-                            history.history(), nodes.streams(), scenario.checks(), expected, state);
+            RunRecord run = toRecord(scenario, history, nodes);
             Judgement judgement = new Judge().judge(run, Bounds.defaults());
             Coverage coverage = Coverage.of(run.history());
             coverage.count(Coverage.REPEATED, runner.sentRetries());
@@ -81,6 +74,28 @@ public record SimulatedExecutor(Cancellation cancellation) implements Executor {
         } catch (CancellationException e) {
             return Outcome.empty(Outcome.Cut.CANCELLED);
         }
+    }
+
+    /// Simulates a run and returns its record, for a caller that judges it with bounds of its own.
+    public static RunRecord simulate(Scenario scenario) {
+        VirtualTime time = new VirtualTime();
+        HistoryInMemory history = new HistoryInMemory();
+        try (SimulatedCluster cluster =
+                Simulation.cluster(scenario, IN_MEMORY, time, false, null)) {
+            var _ = carryOut(scenario, cluster, time, history);
+            return toRecord(scenario, history, cluster.deployment());
+        }
+    }
+
+    private static RunRecord toRecord(
+            Scenario scenario, HistoryInMemory history, Deployment nodes) {
+        long healing = ClusterKind.SIM.healing().toNanos();
+        Expectations expected =
+                new Expectations(List.of(), MINIMUM_OPERATIONS, ORIGIN_NANOS, healing);
+        // A run that was stopped has no end, as in its files.
+        RecordState state = new RecordState(true, List.of(), List.of(), List.of());
+        return new RunRecord(
+                history.history(), nodes.streams(), scenario.checks(), expected, state);
     }
 
     /// A recorded simulation ignores the cancellation: it is short, and the same seed must give the same record.

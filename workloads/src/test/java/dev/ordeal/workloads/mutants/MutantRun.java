@@ -8,7 +8,6 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.sufficiency.Sufficiency;
 import dev.ordeal.nemesis.fault.Fault;
-import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.execute.SimulatedExecutor;
 import dev.ordeal.workloads.plan.Extension;
 import dev.ordeal.workloads.plan.FaultPace;
@@ -168,13 +167,13 @@ record MutantRun(Flaw mutant, String workload, String faults, Setting setting, l
     }
 
     static RunRecord record(Scenario plan) {
-        RunRecord ofSwarm = new SimulatedExecutor(new Cancellation()).run(plan).record();
+        RunRecord simulated = SimulatedExecutor.simulate(plan);
         List<String> kinds = plan.spec().faults().stream().map(Fault::kind).distinct().toList();
         return new RunRecord(
-                ofSwarm.history(),
+                simulated.history(),
                 List.of(),
                 plan.checks(),
-                new Expectations(kinds, 10, 0, ofSwarm.expectations().progressNanos()));
+                new Expectations(kinds, 10, 0, simulated.expectations().progressNanos()));
     }
 
     /// Whether the probes alone leave the mutant valid, although the verdict has a tick for its mistake.
