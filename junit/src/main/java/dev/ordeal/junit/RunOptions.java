@@ -12,7 +12,7 @@ import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.search.Tolerance;
-import dev.ordeal.search.guided.Space;
+import dev.ordeal.search.planning.Space;
 import dev.ordeal.workloads.plan.ChecksTurnedOff;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.Goals;

@@ -9,7 +9,7 @@ import dev.ordeal.search.guided.Exploration;
 import dev.ordeal.search.guided.Journal;
 import dev.ordeal.search.guided.SearchDirectory;
 import dev.ordeal.search.guided.SearchSummary;
-import dev.ordeal.search.guided.Space;
+import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.regression.Regression;
 import dev.ordeal.search.regression.RegressionFile;
 import dev.ordeal.search.regression.Retest;

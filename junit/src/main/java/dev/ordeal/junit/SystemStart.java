@@ -5,7 +5,7 @@ import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.OptionalLibraries;
 import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
-import dev.ordeal.search.guided.Space;
+import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.regression.Regression;
 import dev.ordeal.search.regression.RegressionFile;
 import dev.ordeal.workloads.execute.Executor;

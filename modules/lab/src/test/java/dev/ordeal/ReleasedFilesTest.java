@@ -20,7 +20,7 @@ import dev.ordeal.search.guided.Exploration;
 import dev.ordeal.search.guided.Journal;
 import dev.ordeal.search.guided.SearchDirectory;
 import dev.ordeal.search.guided.SearchSummary;
-import dev.ordeal.search.guided.Space;
+import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.triage.KnownBugs;
 import dev.ordeal.workloads.campaign.Threads;
 import dev.ordeal.workloads.plan.PlanJson;

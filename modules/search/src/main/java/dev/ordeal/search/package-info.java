@@ -4,8 +4,10 @@
 /// differ in their `PlanSource`, in their thresholds for `Tally`, which decides what a series of tries proves, and in what they print.
 /// A `Try` that fails is run once more. docs/inside/search.md has the schedule of a search.
 ///
-/// - `guided`: `ordeal explore` (docs/reference/explore.md). `GuidedPlans` is pure: its `Planner` draws a plan from the seed, the
+/// - `guided`: `ordeal explore` (docs/reference/explore.md). `GuidedPlans` is pure: its `TryPlanner` draws a plan from the seed, the
 ///   number of the try and earlier generations. `Exploration` writes the `Journal`.
+/// - `planning`: what the two planners share. `store` has the `StorePlanner`, which gives each try one `TryKind`, and
+///   `application.planner` has the `ApplicationPlanner`.
 /// - `trace`: the typed `Step`s of a request, with the `Access` that a decoder states for each call: what it may read and write, and
 ///   its transaction. `SurveyTraces` tells a request's work from polls. The first pass, the serial check, causes and retests all choose
 ///   their faults from them.

@@ -1,7 +1,7 @@
 package dev.ordeal.search;
 
 import dev.ordeal.nemesis.system.OwnLoad;
-import dev.ordeal.search.guided.Space;
+import dev.ordeal.search.planning.Space;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.TestSpec;
@@ -36,6 +36,28 @@ public final class Specs {
                 .workload(new DescribedWorkload(OwnLoad.OPERATIONS, null, 1))
                 .time(Duration.ofSeconds(5))
                 .spec();
+    }
+
+    /// Describes an application with a database and an API, and returns its search space.
+    public static Space describeShop(Path directory, String tolerates, Set<Space.Part> fixed)
+            throws IOException {
+        Path file =
+                Files.writeString(
+                        directory.resolve("ordeal.yaml"),
+                        """
+                        name: app
+                        services:
+                          db: {start: [sleep, "1"], count: 3, ports: [5000]}
+                          api: {start: [sleep, "1"], count: 2, ports: {client: 8000}}
+                        operations:
+                          buy: {http: "POST /{key}/{value}"}
+                          close: {http: "POST /{key}", at: end}
+                        tolerates: %s
+                        """
+                                .formatted(tolerates));
+        RunSpec calm = ofOperations(file, 5);
+        return new Space(
+                calm.with(Space.defaultFaults(calm)), RunRules.DEFAULT, fixed, null, null, null);
     }
 
     private static TestSpec of(String system, int nodes) {

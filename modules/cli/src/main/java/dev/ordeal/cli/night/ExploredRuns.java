@@ -13,7 +13,7 @@ import dev.ordeal.search.guided.Exploration;
 import dev.ordeal.search.guided.Journal;
 import dev.ordeal.search.guided.SearchShard;
 import dev.ordeal.search.guided.SearchSummary;
-import dev.ordeal.search.guided.Space;
+import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.triage.BugId;
 import dev.ordeal.search.triage.Confirmed;
 import dev.ordeal.search.triage.Triaged;

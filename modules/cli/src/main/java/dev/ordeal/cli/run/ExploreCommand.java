@@ -18,7 +18,7 @@ import dev.ordeal.search.guided.Journal;
 import dev.ordeal.search.guided.SearchDirectory;
 import dev.ordeal.search.guided.SearchShard;
 import dev.ordeal.search.guided.SearchSummary;
-import dev.ordeal.search.guided.Space;
+import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.triage.KnownBugs;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.plan.Scenario;

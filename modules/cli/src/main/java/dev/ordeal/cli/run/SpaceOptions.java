@@ -11,7 +11,7 @@ import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.search.Tolerance;
-import dev.ordeal.search.guided.Space;
+import dev.ordeal.search.planning.Space;
 import dev.ordeal.workloads.plan.ChecksTurnedOff;
 import dev.ordeal.workloads.plan.FaultPace;
 import dev.ordeal.workloads.plan.LoadSpec;

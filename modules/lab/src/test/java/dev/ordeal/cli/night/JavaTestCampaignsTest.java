@@ -15,7 +15,7 @@ import dev.ordeal.junit.TestClient;
 import dev.ordeal.junit.TestServer;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.system.Launch;
-import dev.ordeal.search.guided.Space;
+import dev.ordeal.search.planning.Space;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;

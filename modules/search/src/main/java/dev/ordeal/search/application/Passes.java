@@ -10,6 +10,7 @@ import dev.ordeal.search.experiment.ExperimentList;
 import dev.ordeal.search.experiment.ListedExperiment;
 import dev.ordeal.search.experiment.ListedExperiment.Kind;
 import dev.ordeal.search.experiment.ListedExperiment.State;
+import dev.ordeal.search.experiment.Share;
 import dev.ordeal.search.strategy.Window;
 import dev.ordeal.search.trace.Role;
 import dev.ordeal.workloads.plan.RunSpec;

@@ -36,7 +36,7 @@ public record Site(String service, String event) implements Serializable {
         return new Site(step.service(), step.event());
     }
 
-    static Map<String, String> servicesByNode(Services services) {
+    public static Map<String, String> servicesByNode(Services services) {
         return services.nodes().stream()
                 .collect(Collectors.toMap(NodeId::name, node -> services.of(node).name()));
     }

@@ -15,6 +15,11 @@ import java.util.stream.Stream;
 /// @param whole with operations beyond the end, for a variant that runs longer
 /// @param endNanos the length of its load
 public record Candidate(Scenario whole, long endNanos) {
+    /// Returns the try that runs the whole of a plan.
+    public static Candidate of(Scenario plan) {
+        return new Candidate(plan, plan.spec().time().toNanos());
+    }
+
     public Scenario scenario() {
         return whole.until(endNanos);
     }

@@ -1,5 +1,7 @@
 package dev.ordeal.search.guided;
 
+import dev.ordeal.search.planning.TryPlanner;
+
 /// Estimates how long the pending races, retries and first pass will take, from the real time that the finished ones have taken in this
 /// process.
 final class BudgetEstimate {
@@ -8,7 +10,7 @@ final class BudgetEstimate {
     private double earlierCost = -1;
 
     /// Takes the end of a try, or the start of a resumed search. The first call starts the clock, since the first try may build images.
-    void tick(ApplicationPlanner planner) {
+    void tick(TryPlanner planner) {
         if (earlierCost < 0) {
             startedNanos = System.nanoTime();
             earlierCost = planner.spentCost();
@@ -22,7 +24,7 @@ final class BudgetEstimate {
     }
 
     /// 0 if that is unknown.
-    long secondsLeft(ApplicationPlanner planner) {
+    long secondsLeft(TryPlanner planner) {
         double done = planner.spentCost() - earlierCost;
         return earlierCost < 0 || done == 0
                 ? 0

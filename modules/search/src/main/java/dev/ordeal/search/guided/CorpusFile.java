@@ -9,6 +9,8 @@ import dev.ordeal.search.coverage.Corpus;
 import dev.ordeal.search.coverage.Feature;
 import dev.ordeal.search.experiment.EarlierSearches;
 import dev.ordeal.search.migration.CorpusMigration;
+import dev.ordeal.search.planning.Space;
+import dev.ordeal.search.planning.StoreSurvey;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
@@ -38,7 +40,7 @@ record CorpusFile(
         List<StoredPlan> plans,
         EarlierSearches searches,
         ProgramFingerprints programs,
-        List<Surveys.Finished> surveys) {
+        List<StoreSurvey.Finished> surveys) {
     private static final int VERSION = 4;
     private static final int MAX_PLANS = 60;
 
@@ -52,7 +54,7 @@ record CorpusFile(
             Corpus corpus,
             EarlierSearches searches,
             ProgramFingerprints programs,
-            List<Surveys.Finished> surveys,
+            List<StoreSurvey.Finished> surveys,
             Space space) {
         List<StoredPlan> plans = new ArrayList<>();
         for (List<Corpus.Entry> entries : corpus.rarestPlans(MAX_PLANS)) {
@@ -108,7 +110,7 @@ record CorpusFile(
     }
 
     /// The surveys that a search need not repeat, because its programs are unchanged. One with an old version surveys the new one itself.
-    List<Surveys.Finished> listKeptSurveys(RunSpec spec) {
+    List<StoreSurvey.Finished> listKeptSurveys(RunSpec spec) {
         return spec.upgradeFrom() == null && unchangedPrograms(spec).isPresent()
                 ? surveys
                 : List.of();

@@ -1,6 +1,7 @@
 package dev.ordeal.search.guided;
 
 import dev.ordeal.search.coverage.Feature;
+import dev.ordeal.search.planning.Observation;
 import java.util.Base64;
 import java.util.BitSet;
 import java.util.LinkedHashMap;

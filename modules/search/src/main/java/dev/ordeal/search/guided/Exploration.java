@@ -8,9 +8,14 @@ import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.Secrets;
 import dev.ordeal.results.report.NextStep;
 import dev.ordeal.search.Search;
-import dev.ordeal.search.application.Measurements;
 import dev.ordeal.search.experiment.Account;
 import dev.ordeal.search.experiment.Sighting;
+import dev.ordeal.search.planning.HarmlessCause;
+import dev.ordeal.search.planning.Measurements;
+import dev.ordeal.search.planning.Observation;
+import dev.ordeal.search.planning.SearchBounds;
+import dev.ordeal.search.planning.Space;
+import dev.ordeal.search.planning.StoreSurvey;
 import dev.ordeal.search.serial.SerialSearch;
 import dev.ordeal.search.triage.BugId;
 import dev.ordeal.search.triage.Confirmed;
@@ -102,7 +107,6 @@ public final class Exploration {
     private final BudgetEstimate estimate = new BudgetEstimate();
     private long lastNewNanos = System.nanoTime();
     private int nextIndex;
-    private boolean hasUnknownPlans;
 
     /// Ends the time that is reserved for confirmations after the budget.
     private Cancellation reserve = interrupt;
@@ -118,7 +122,7 @@ public final class Exploration {
         knownAtStart = known.ids();
         this.listener = listener;
         Optional<CorpusFile> corpus = CorpusFile.find(journal.initialCorpus());
-        List<Surveys.Finished> keptSurveys =
+        List<StoreSurvey.Finished> keptSurveys =
                 corpus.map(stored -> stored.listKeptSurveys(space.base())).orElse(List.of());
         page = SearchPageWriter.resuming(journal.directory(), results);
         if (!keptSurveys.isEmpty()) {
@@ -128,19 +132,21 @@ public final class Exploration {
         page.namePlantedBug(space.base().bug());
         if (Files.exists(journal.initialCorpus())) {
             remark(
-                    corpus.map(stored -> stored.addPlansTo(plans.planner.corpus, space))
+                    corpus.map(stored -> stored.addPlansTo(plans.corpus(), space))
                             .orElseGet(() -> CorpusFile.explainRefusal(journal.initialCorpus())));
         }
-        triage = new SearchTriage(plans.planner, results, known, listener, page, interrupt);
+        triage =
+                new SearchTriage(
+                        plans.planner, space.system(), results, known, listener, page, interrupt);
         journal.replay(space, results, this::replay);
         plans.serial().ifPresent(SerialSearch::resume);
-        if (hasUnknownPlans && plans.application().isPresent()) {
+        if (plans.hasUnknownTries()) {
             listener.note(
                     "note: an earlier release began this search. Its findings stay, but its experiments are repeated");
         }
         nextIndex = plans.tries();
         if (nextIndex > 0) {
-            plans.application().ifPresent(estimate::tick);
+            estimate.tick(plans.planner);
         }
     }
 
@@ -152,7 +158,6 @@ public final class Exploration {
     private void replay(Journal.Entry entry) {
         switch (entry) {
             case Journal.Line line -> {
-                hasUnknownPlans |= line.isPlanUnknown();
                 learn(line);
                 line.discoveries().forEach(triage::remember);
             }
@@ -188,11 +193,11 @@ public final class Exploration {
                             .on(workers)
                             .startingAt(nextIndex)
                             .atMost(maxTries);
-            Space drawnFrom = plans.planner.space();
+            int revisions = plans.revisions();
             for (TryResult result : searchUntilViolation(search, ofTries)) {
                 if (triage.endsSearch()) {
                     keepAnomalies(nextIndex++, result);
-                } else if (drawnFrom.equals(plans.planner.space())) {
+                } else if (revisions == plans.revisions()) {
                     triageAndRecord(excuseIfTrial(result));
                 }
             }
@@ -213,8 +218,7 @@ public final class Exploration {
     }
 
     private SearchBounds bounds() {
-        return plans.bounds(space)
-                .withSecondsLeft(plans.application().map(estimate::secondsLeft).orElse(0L));
+        return plans.bounds().withSecondsLeft(estimate.secondsLeft(plans.planner));
     }
 
     /// Puts the commands that repeat and resume this search on its page.
@@ -236,10 +240,10 @@ public final class Exploration {
         plans.endGeneration();
         CorpusFile.write(
                 file,
-                plans.planner.corpus,
-                plans.planner.experiments.earlier.then(plans.planner.experiments.account()),
+                plans.corpus(),
+                plans.experiments.earlier.then(plans.experiments.account()),
                 journal.programs(),
-                plans.planner.surveys.listReusable(),
+                plans.planner.listReusableSurveys(),
                 space);
     }
 
@@ -297,18 +301,18 @@ public final class Exploration {
         return waiting;
     }
 
-    /// Takes the result of the next try. If that is the [trial of a size][StateSizes] that was refused, it is no violation.
+    /// Takes the result of the next try. If that is the trial of a size that was refused, it is no violation.
     private TryResult excuseIfTrial(TryResult result) {
         if (!plans.rulesOutDataSize(nextIndex, result)) {
             return result;
         }
-        StateSizes.Trial trial = plans.planner.sizes.findTrial(nextIndex).orElseThrow();
         journal.keepPlan(nextIndex, plans.plan(nextIndex));
-        if (plans.isFirstRefusalLike(trial)) {
-            remark(
-                    "no try will have %s, because they were refused in try %s: %s"
-                            .formatted(trial.words(), nextIndex, result.refusal()));
-        }
+        plans.planner
+                .describeUnrefusedSize(nextIndex)
+                .ifPresent(size ->
+                        remark(
+                                "no try will have %s, because they were refused in try %s: %s"
+                                        .formatted(size, nextIndex, result.refusal())));
         return result.rulingOutItsDataSize();
     }
 
@@ -357,7 +361,7 @@ public final class Exploration {
     }
 
     private void announceAnomalies(int index) {
-        Account account = plans.planner.experiments.account();
+        Account account = plans.experiments.account();
         for (Sighting open : account.anomalies(Sighting.Status.UNCONFIRMED)) {
             if (announcedAnomalies.add(open.bug())) {
                 listener.note(
@@ -453,7 +457,7 @@ public final class Exploration {
         journal.addUsedFiles(result.usedFiles());
         journal.append(line);
         learn(line);
-        plans.application().ifPresent(estimate::tick);
+        estimate.tick(plans.planner);
         if (!knewRequests && plans.serial().filter(SerialSearch::knowsRequests).isPresent()) {
             Stream.ofNullable(bounds().serial())
                     .flatMap(serial -> serial.gapsInWords().stream())
@@ -475,16 +479,16 @@ public final class Exploration {
 
     private void noteEpisodes(int index, Observation seen) {
         Measurements measured = seen.measurements();
-        if (measured.profile() != null
-                && !measured.profile().takesFreshKeys()
+        if (measured.application().profile() != null
+                && !measured.application().profile().takesFreshKeys()
                 && !space.fixed().contains(Space.Part.KEYS)) {
             remark(
                     "note: a new key does not behave like the first ones, so all experiments share those");
         }
-        if (!measured.episodes().earlyEnd().isEmpty()) {
+        if (!measured.application().episodes().earlyEnd().isEmpty()) {
             remark(
                     "note on try %s: %s. Its remaining experiments are planned again"
-                            .formatted(index, measured.episodes().earlyEnd()));
+                            .formatted(index, measured.application().episodes().earlyEnd()));
         }
     }
 

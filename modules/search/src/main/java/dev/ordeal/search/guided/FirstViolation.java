@@ -3,6 +3,7 @@ package dev.ordeal.search.guided;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.search.Search;
 import dev.ordeal.search.Try;
+import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.serial.SerialLesson;
 import dev.ordeal.search.serial.SerialSearch;
 import dev.ordeal.workloads.execute.Executor;

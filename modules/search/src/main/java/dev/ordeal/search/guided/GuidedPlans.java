@@ -5,19 +5,29 @@ import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.checker.reach.Premise;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.results.night.Signature;
 import dev.ordeal.search.PlanSource;
+import dev.ordeal.search.application.planner.ApplicationPlanner;
 import dev.ordeal.search.coverage.Candidate;
 import dev.ordeal.search.coverage.Corpus;
 import dev.ordeal.search.coverage.Feature;
 import dev.ordeal.search.coverage.Features;
-import dev.ordeal.search.coverage.Transfers;
 import dev.ordeal.search.experiment.Account;
+import dev.ordeal.search.experiment.EarlierSearches;
+import dev.ordeal.search.experiment.ExperimentList;
 import dev.ordeal.search.experiment.Sighting;
+import dev.ordeal.search.planning.BoundsTally;
+import dev.ordeal.search.planning.HarmlessCause;
+import dev.ordeal.search.planning.Observation;
+import dev.ordeal.search.planning.SearchBounds;
+import dev.ordeal.search.planning.Space;
+import dev.ordeal.search.planning.StoreSurvey;
+import dev.ordeal.search.planning.StrikeDraws;
+import dev.ordeal.search.planning.Swarm;
+import dev.ordeal.search.planning.TryPlanner;
 import dev.ordeal.search.serial.SerialSearch;
-import dev.ordeal.search.serial.SerialSummary;
-import dev.ordeal.workloads.plan.Patience;
+import dev.ordeal.search.store.StorePlanner;
 import dev.ordeal.workloads.plan.ProbePlanner;
-import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.ArrayList;
@@ -38,13 +48,10 @@ import org.jspecify.annotations.Nullable;
 /// Numbers the tries, and learns from them by generations. A try depends only on the seed and on earlier generations, so the tries are the
 /// same however many are carried out at once.
 final class GuidedPlans implements PlanSource {
-    /// Generations double from this size, because the first tries teach most.
-    private static final int FIRST_GENERATION = 8;
-
-    private static final int GENERATION = 64;
-
-    final Planner planner;
-    private final RunRules rules;
+    final TryPlanner planner;
+    final ExperimentList experiments;
+    private final Space space;
+    private final StrikeDraws draws;
     private final BoundsTally bounds = new BoundsTally();
     private final Map<Feature, Integer> featureNumbers = new LinkedHashMap<>();
     private final List<Feature> features = new ArrayList<>();
@@ -52,7 +59,7 @@ final class GuidedPlans implements PlanSource {
     /// What the planner learns when this generation is over.
     private final List<Runnable> pending = new ArrayList<>();
 
-    /// The texts of the faults of which a strike has counted.
+    /// The texts of the faults of which a strike has counted, and the ids of the mistakes that a try could have shown.
     private final Set<String> countedNames = new HashSet<>();
 
     /// By their index, the violated tries that were cut short or came out of order. They run again if the search goes on.
@@ -66,44 +73,44 @@ final class GuidedPlans implements PlanSource {
 
     private boolean haveAllKindsSucceeded;
     private int tries;
-    private int unknownTries;
     private int generationEnd;
-    private int nextSize = FIRST_GENERATION;
+    private boolean hasUnknownTries;
+
+    /// How often a finding has changed the plans of its own generation.
+    private int revisions;
 
     GuidedPlans(Space space) {
         this(space, List.of());
     }
 
     /// @param kept the surveys of an earlier search of the same programs, which are not repeated
-    GuidedPlans(Space space, List<Surveys.Finished> kept) {
-        planner = new Planner(space);
-        rules = space.rulesOfTries();
-        generationEnd =
-                planner.application == null
-                        ? assignFirstTries(kept)
-                        : planner.application.assignSurveys();
+    GuidedPlans(Space space, List<StoreSurvey.Finished> kept) {
+        this.space = space;
+        draws = new StrikeDraws(space);
+        EarlierSearches inherited = space.share().inherited();
+        experiments =
+                new ExperimentList(
+                        space.checksSerially() ? inherited : inherited.withoutAnomalies(),
+                        space.ownChecks());
+        planner =
+                space.around() == null && Space.isApplication(space.base())
+                        ? new ApplicationPlanner(draws, experiments)
+                        : new StorePlanner(draws, experiments, kept);
+        haveAllKindsSucceeded = !planner.listReusableSurveys().isEmpty();
+        generationEnd = planner.assignGeneration(0);
     }
 
-    private int assignFirstTries(List<Surveys.Finished> kept) {
-        for (Surveys.Finished survey : kept) {
-            planner.learnSurvey(survey);
-            planner.learnEvents(survey.seen());
-        }
-        haveAllKindsSucceeded = planner.surveys.isFirstValid();
-        return assignGeneration(0);
+    Corpus corpus() {
+        return draws.corpus();
     }
 
-    /// Returns the end of the generation that begins with this try. One that a survey cuts short does not double the next.
-    private int assignGeneration(int first) {
-        int wantedEnd = first + nextSize;
-        int end =
-                planner.application == null
-                        ? planner.assignTries(first, wantedEnd)
-                        : planner.application.assignUpTo(wantedEnd);
-        if (planner.application != null || end == wantedEnd) {
-            nextSize = Math.min(GENERATION, 2 * nextSize);
-        }
-        return end;
+    int revisions() {
+        return revisions;
+    }
+
+    /// Whether the journal had tries whose experiments are unknown, and therefore run again.
+    boolean hasUnknownTries() {
+        return hasUnknownTries;
     }
 
     /// The number of tries that it has learned from, and so the index of the next one.
@@ -121,27 +128,20 @@ final class GuidedPlans implements PlanSource {
         return Collections.unmodifiableSet(featureNumbers.keySet());
     }
 
-    private boolean isFailoverSurvey(int index) {
-        return planner.surveys
-                .find(index)
-                .filter(survey -> survey.topic() == Surveys.Topic.FAILOVER)
-                .isPresent();
-    }
-
-    /// Whether a try [tested a new size of data][StateSizes] and the system or its client [refused it][SizeRefusal]. That only rules the size out, and is no violation.
+    /// Whether a try tested a new size of data and the system or its client refused it. That only rules the size out, and is no violation.
     boolean rulesOutDataSize(int index, TryResult result) {
-        return planner.sizes.findTrial(index).isPresent() && result.refusal() != null;
+        return planner.testsDataSize(index) && result.refusal() != null;
     }
 
     /// Whether a try tested a number of nodes that the user has not asked for, and the system did not start.
     boolean rulesOutNodeCount(int index, TryResult result) {
-        return planner.surveys.isOptional(index) && result.refusedToStart();
+        return planner.testsNodeCount(index) && result.refusedToStart();
     }
 
     /// Whether the search cannot go on, because this try has failed and no other has shown that the system runs at all.
     boolean cannotGoOnAfter(int index, TryResult result) {
         return result.observation().result() == ExitCode.FAILED
-                && (index == 0 || isFailoverSurvey(index))
+                && planner.isFirstRun(index)
                 && !rulesOutNodeCount(index, result);
     }
 
@@ -163,20 +163,9 @@ final class GuidedPlans implements PlanSource {
         return seen.result();
     }
 
-    /// Whether no trial of the same sort, of values or of keys, has failed so far.
-    boolean isFirstRefusalLike(StateSizes.Trial trial) {
-        return trial.keys() > 0 || !bounds.hasRefusedValues();
-    }
-
     @Override
     public Scenario plan(long index) {
-        Scenario drawn = planner.plan(Math.toIntExact(index));
-        if (planner.probed.includes(Math.toIntExact(index))) {
-            return drawn;
-        }
-        int valueBytes = drawn.rules().settings().valueBytes();
-        return Patience.inTry(
-                index, drawn.withRules(valueBytes == 0 ? rules : rules.withValueBytes(valueBytes)));
+        return planner.plan(Math.toIntExact(index));
     }
 
     /// What a try counts as in this search. A short one with harsh faults often has no successful compare-and-set, but has still compared
@@ -195,19 +184,9 @@ final class GuidedPlans implements PlanSource {
 
     private Set<String> findKindsOfSurvey() {
         if (kindsOfSurvey == null) {
-            kindsOfSurvey = kindsOfOperations(planFirstSurvey());
+            kindsOfSurvey = kindsOfOperations(planner.planFirstSurvey());
         }
         return kindsOfSurvey;
-    }
-
-    /// The plan of the first survey, also if an earlier search has made it.
-    private Scenario planFirstSurvey() {
-        return planner.application != null
-                ? plan(0)
-                : planner.surveyPlans
-                        .planFailover(planner.surveys.firstNodeCount())
-                        .scenario()
-                        .withRules(rules);
     }
 
     private static Set<String> kindsOfOperations(Scenario plan) {
@@ -217,53 +196,28 @@ final class GuidedPlans implements PlanSource {
     }
 
     CoverageDelta delta(Observation ofNextTry) {
-        ApplicationPlanner application = planner.application;
-        // The tries of a store's first pass are too long to mutate. Their pairs of events are left
-        // for a shorter try to find, which the corpus then keeps.
-        Observation seen = planner.isOfFirstPass(tries) ? ofNextTry.withoutPairs() : ofNextTry;
+        Observation seen = planner.trim(tries, ofNextTry);
         return CoverageDelta.of(
-                seen.measuring(
-                        seen.measurements()
-                                .keeping(
-                                        bounds::lacks,
-                                        site ->
-                                                application != null
-                                                        && application.grid.lacks(site))),
-                featureNumbers);
+                seen.measuring(seen.measurements().keepingTimers(bounds::lacks)), featureNumbers);
     }
 
-    SearchBounds bounds(Space space) {
-        Account account = planner.experiments.account();
-        SerialSummary serial =
-                planner.application == null
-                        ? SerialSummary.OF_REPLICATED_SYSTEM
-                        : SerialSummary.of(account);
-        return bounds.bounds(
-                planner.space().faultsOff(),
-                planner.application,
-                space.checksSerially() ? serial : null,
-                account,
-                planner.aimsAtTransfers() ? planner.catchUp.advise() : "",
-                planner.surveys.slack.describeBusiestThread(planner.surveys.electionNanos()));
-    }
-
-    Optional<ApplicationPlanner> application() {
-        return Optional.ofNullable(planner.application);
+    SearchBounds bounds() {
+        return planner.describeBounds(bounds);
     }
 
     Optional<SerialSearch> serial() {
-        return application().map(application -> application.serial);
+        return planner.serial();
     }
 
     Scenario planOf(SerialSearch.Turn confirmation) {
-        return application().orElseThrow().planOf(confirmation).withRules(rules);
+        return new Swarm(space).planSerialTurn(confirmation).withRules(space.rulesOfTries());
     }
 
     /// A running search learns from the same entries as one that is resumed from its journal.
     void learn(Journal.Entry entry) {
         switch (entry) {
             case Journal.Line line -> {
-                planner.experiments.countEvaluated(line.evaluatedChecks());
+                experiments.countEvaluated(line.evaluatedChecks());
                 if (line.isPlanUnknown()) {
                     insertUnknownTry(line);
                 }
@@ -275,13 +229,13 @@ final class GuidedPlans implements PlanSource {
                 line.discoveries().stream()
                         .map(Discovery::signature)
                         .filter(Objects::nonNull)
-                        .forEach(planner::learnFinding);
+                        .forEach(this::learnFinding);
             }
             case Journal.Anomalies(var ofTry, var lesson) -> {
                 if (ofTry == null) {
                     keepWithoutExperiment(lesson.anomalies());
                 } else {
-                    application().orElseThrow().noteAnomalies(ofTry, lesson);
+                    planner.noteAnomalies(ofTry, lesson);
                 }
             }
             case Journal.Confirmation confirmation -> {
@@ -293,8 +247,14 @@ final class GuidedPlans implements PlanSource {
                 }
                 confirmation
                         .hidden()
-                        .forEach(text -> planner.experiments.remark(Account.Topic.HIDDEN, text));
+                        .forEach(text -> experiments.remark(Account.Topic.HIDDEN, text));
             }
+        }
+    }
+
+    void learnFinding(Signature bug) {
+        if (planner.learnFinding(bug)) {
+            revisions++;
         }
     }
 
@@ -302,6 +262,7 @@ final class GuidedPlans implements PlanSource {
     /// a busy machine. But the summary must include what a violated one has tried.
     private void noteUnlearned(int index, Observation seen) {
         rememberWhatWasTested(seen);
+        planner.noteUnlearned(seen);
         bounds.add(seen);
         if (seen.result() == ExitCode.VIOLATED) {
             unlearnedViolations.put(index, seen);
@@ -310,16 +271,7 @@ final class GuidedPlans implements PlanSource {
 
     /// Counts the experiments of the violated tries that have not run again. Call it once, after the last try.
     void countUnlearnedViolations() {
-        ApplicationPlanner application = planner.application;
-        unlearnedViolations
-                .tailMap(tries)
-                .forEach((index, seen) -> {
-                    if (application == null) {
-                        planner.countViolationForFirstPass(index, seen);
-                    } else if (!application.isSerial(index)) {
-                        bounds.addCombinations(seen, application.count(index, seen));
-                    }
-                });
+        unlearnedViolations.tailMap(tries).forEach(planner::countViolation);
     }
 
     /// Whether a fault of this kind took effect in any try.
@@ -332,16 +284,15 @@ final class GuidedPlans implements PlanSource {
     /// Makes room for a try whose plan is unknown. Nothing tells which experiments it had, so they stay pending.
     private void insertUnknownTry(Journal.Line line) {
         keepWithoutExperiment(line.lesson().observation().anomalies());
-        if (planner.application != null && line.unlearnedIndex() == null) {
-            planner.application.insertUnknownTry();
-            unknownTries++;
+        if (line.unlearnedIndex() == null && planner.insertUnknownTry()) {
+            hasUnknownTries = true;
             generationEnd++;
         }
     }
 
     private void keepWithoutExperiment(List<Anomaly> anomalies) {
         for (Anomaly anomaly : anomalies) {
-            planner.experiments.update(
+            experiments.update(
                     Sighting.of("", "", anomaly)
                             .with(
                                     anomaly.isConfirmed()
@@ -353,11 +304,14 @@ final class GuidedPlans implements PlanSource {
 
     /// The mistakes that the tries can test, and whether one of them has had an opportunity for each.
     Map<Mistake, Boolean> testedMistakes() {
-        ProbePlanner first = new ProbePlanner(planFirstSurvey());
+        ProbePlanner first = new ProbePlanner(planner.planFirstSurvey());
         return Stream.concat(first.mistakes().stream(), first.planService().listMistakes().stream())
                 .filter(mistake ->
                         first.hasReplicas() || !mistake.premises().contains(Premise.HAS_REPLICAS))
-                .collect(Collectors.toMap(mistake -> mistake, planner.probed::isTested));
+                .collect(
+                        Collectors.toMap(
+                                mistake -> mistake,
+                                mistake -> countedNames.contains(mistake.id())));
     }
 
     boolean hasCounted(Fault fault) {
@@ -368,29 +322,11 @@ final class GuidedPlans implements PlanSource {
 
     /// Remembers the faults that took effect and were observed in a try, and the mistakes that it could have shown.
     private void rememberWhatWasTested(Observation seen) {
-        planner.probed.learn(seen);
         List<String> counted = seen.measurements().counted();
         if (counted == null) {
             hasUncountedTries |= seen.result() == ExitCode.VALID;
         } else if (seen.result() != ExitCode.UNDECIDED) {
             countedNames.addAll(counted);
-        }
-    }
-
-    private void measure(int index, Observation seen) {
-        rememberWhatWasTested(seen);
-        ApplicationPlanner application = planner.application;
-        bounds.add(seen);
-        if (application != null) {
-            bounds.addCombinations(seen, application.count(index, seen));
-        }
-        planner.sizes.findTrial(index).ifPresent(trial -> bounds.addTrial(trial, seen));
-        boolean madeNodeCatchUp = planner.makesNodeCatchUp(index);
-        Transfers transfers =
-                Objects.requireNonNullElse(seen.measurements().transfers(), Transfers.NONE);
-        pending.add(() -> planner.catchUp.learn(index, madeNodeCatchUp, transfers));
-        if (application != null) {
-            pending.add(() -> application.learn(index, seen));
         }
     }
 
@@ -400,30 +336,19 @@ final class GuidedPlans implements PlanSource {
         Observation seen = delta.observation();
         haveAllKindsSucceeded =
                 haveAllKindsSucceeded
-                        || (seen.result() == ExitCode.VALID
-                                && (index == 0 || planner.application == null)
-                                && hasAllKindsOfSurvey(index));
-        measure(index, seen);
-        planner.countForFirstPass(index, seen, syscalls);
-        // The tails of a violated plan would show its violation again, and a survey is long and
-        // dull. Episodes have no times at which to cut them.
+                        || (seen.result() == ExitCode.VALID && hasAllKindsOfSurvey(index));
+        rememberWhatWasTested(seen);
+        bounds.add(seen);
+        planner.count(index, seen, syscalls);
+        // The tails of a violated plan would show its violation again.
         Candidate plan =
-                index < Math.max(planner.firstDrawnTry(), unknownTries)
-                                || planner.surveys.find(index).isPresent()
-                                || planner.probed.includes(index)
-                                || planner.testsMajority(index)
-                                || planner.isOfFirstPass(index)
-                                || seen.behaviours().isEmpty()
-                                || seen.result() != ExitCode.VALID
+                seen.behaviours().isEmpty() || seen.result() != ExitCode.VALID
                         ? null
-                        : planner.draw(index);
+                        : planner.findPlanForCorpus(index).orElse(null);
         List<Corpus.Entry> entries = new ArrayList<>();
         seen.behaviours()
                 .forEach((feature, nanos) -> {
-                    if (plan != null
-                            && plan.whole().plan().episodes().isEmpty()
-                            && !plan.whole().onlyComparesVersions()
-                            && nanos != Features.NO_TIME) {
+                    if (plan != null && nanos != Features.NO_TIME) {
                         entries.add(new Corpus.Entry(feature, nanos, plan));
                     }
                     featureNumbers.put(feature, features.size());
@@ -439,24 +364,15 @@ final class GuidedPlans implements PlanSource {
     void endGeneration() {
         pending.forEach(Runnable::run);
         pending.clear();
-        generationEnd = assignGeneration(generationEnd);
+        generationEnd = planner.assignGeneration(generationEnd);
     }
 
     private void teachPlanner(int index, CoverageDelta delta, List<Corpus.Entry> entries) {
-        planner.surveys
-                .find(index)
-                .ifPresentOrElse(
-                        survey ->
-                                planner.learnSurvey(
-                                        new Surveys.Finished(survey, delta.observation())),
-                        () -> planner.learnCost(delta.observation()));
-        if (delta.observation().result() == ExitCode.VALID) {
-            planner.sizes.learnValid(index);
-        }
+        planner.learn(index, delta.observation());
         if (!entries.isEmpty()) {
-            planner.corpus.keep(entries);
+            corpus().keep(entries);
         }
-        delta.knownNumbers().mapToObj(features::get).forEach(planner.corpus::count);
-        planner.learnEvents(delta.observation());
+        delta.knownNumbers().mapToObj(features::get).forEach(corpus()::count);
+        draws.events().addAll(delta.observation().behaviours().keySet());
     }
 }

@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.search.coverage.Feature;
+import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.strategy.EventCatalog;
 import java.util.List;
 import java.util.Set;
@@ -97,7 +98,7 @@ public record Reach(
         }
         milestones.put("a node called fsync", events.containsKey("fsync"));
         return new Reach(
-                search.planner.surveys.workingNodeCounts(),
+                search.planner.workingNodeCounts(),
                 search.planner.failoverNanos(),
                 events,
                 faults,

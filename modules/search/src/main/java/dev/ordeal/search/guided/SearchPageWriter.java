@@ -19,6 +19,7 @@ import dev.ordeal.search.coverage.Feature;
 import dev.ordeal.search.experiment.Account;
 import dev.ordeal.search.experiment.ListedExperiment;
 import dev.ordeal.search.experiment.Sighting;
+import dev.ordeal.search.planning.SearchBounds;
 import dev.ordeal.search.triage.Confirmed;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.session.ExitCode;

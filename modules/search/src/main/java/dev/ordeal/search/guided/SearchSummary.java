@@ -9,6 +9,8 @@ import dev.ordeal.results.report.text.BriefLines;
 import dev.ordeal.search.Tally;
 import dev.ordeal.search.Tally.Conclusion;
 import dev.ordeal.search.experiment.Account;
+import dev.ordeal.search.planning.HarmlessCause;
+import dev.ordeal.search.planning.SearchBounds;
 import dev.ordeal.search.serial.SerialSummary;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.session.ExitCode;

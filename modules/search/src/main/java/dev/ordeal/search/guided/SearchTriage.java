@@ -6,8 +6,11 @@ import dev.ordeal.checker.CheckRole;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.system.DescribedInJava;
+import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.results.record.RunDirectory;
+import dev.ordeal.search.planning.Observation;
+import dev.ordeal.search.planning.TryPlanner;
 import dev.ordeal.search.serial.SerialLesson;
 import dev.ordeal.search.triage.BugId;
 import dev.ordeal.search.triage.Confirmed;
@@ -50,7 +53,8 @@ final class SearchTriage {
     /// Caps the shrinking and explaining of each violation.
     Duration time = Duration.ZERO;
 
-    private final Planner planner;
+    private final TryPlanner planner;
+    private final TestedSystem system;
     private final Path results;
     private final KnownBugs known;
     private final Exploration.Listener listener;
@@ -61,13 +65,15 @@ final class SearchTriage {
     private boolean hasNewBug;
 
     SearchTriage(
-            Planner planner,
+            TryPlanner planner,
+            TestedSystem system,
             Path results,
             KnownBugs known,
             Exploration.Listener listener,
             SearchPageWriter page,
             Cancellation interrupt) {
         this.planner = planner;
+        this.system = system;
         this.results = results;
         this.known = known;
         this.listener = listener;
@@ -286,9 +292,7 @@ final class SearchTriage {
             if (isFirst && isLossOfMemory) {
                 listener.note(
                         "note: the nodes write nothing to disk, so a restart loses their state. If you accept that, write  %s. The search goes on without restarts"
-                                .formatted(
-                                        DescribedInJava.formatTolerance(
-                                                planner.space().system(), "kill", false)));
+                                .formatted(DescribedInJava.formatTolerance(system, "kill", false)));
             }
         }
 
@@ -305,10 +309,7 @@ final class SearchTriage {
                                     : 0,
                             time.multipliedBy(2).dividedBy(3))
                     .explaining(time.dividedBy(3))
-                    .withNodeCounts(
-                            planner.application == null
-                                    ? planner.surveys.possibleNodeCounts()
-                                    : List.of())
+                    .withNodeCounts(planner.possibleNodeCounts())
                     .knowing(this::match)
                     .watchedBy(listener);
         }

@@ -10,6 +10,7 @@ import dev.ordeal.search.experiment.ListedExperiment;
 import dev.ordeal.search.experiment.ListedExperiment.Kind;
 import dev.ordeal.search.experiment.ListedExperiment.State;
 import dev.ordeal.search.experiment.Sighting;
+import dev.ordeal.search.planning.SearchBounds;
 import dev.ordeal.search.serial.SerialSummary;
 import java.util.ArrayList;
 import java.util.Collections;

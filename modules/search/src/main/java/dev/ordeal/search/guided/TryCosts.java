@@ -2,6 +2,7 @@ package dev.ordeal.search.guided;
 
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.search.Try;
+import dev.ordeal.search.planning.Space;
 import dev.ordeal.virtual.world.ThreadProfile;
 import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.plan.Scenario;

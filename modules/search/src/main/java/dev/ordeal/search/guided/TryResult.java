@@ -8,6 +8,8 @@ import dev.ordeal.checker.progress.OperationProgress;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.Try;
+import dev.ordeal.search.planning.HarmlessCause;
+import dev.ordeal.search.planning.Observation;
 import dev.ordeal.search.triage.BugId;
 import dev.ordeal.search.triage.EvidenceTime;
 import dev.ordeal.search.triage.Suspects;

@@ -1,9 +1,11 @@
 package dev.ordeal.search.strategy;
 
 import dev.ordeal.search.Rng;
+import dev.ordeal.search.coverage.Feature;
 import dev.ordeal.virtual.protocol.Shapes;
 import dev.ordeal.virtual.world.Event;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +34,17 @@ public final class EventCatalog {
 
     public void addOfFailover(String kind) {
         ofFailover.add(kind);
+    }
+
+    /// Adds the kinds of event among these features.
+    public void addAll(Collection<Feature> features) {
+        for (Feature feature : features) {
+            if (feature.kind() == Feature.Kind.EVENT) {
+                add(feature.subject());
+            } else if (feature.kind() == Feature.Kind.START_EVENT) {
+                addOfStart(feature.subject());
+            }
+        }
     }
 
     public void add(String kind) {

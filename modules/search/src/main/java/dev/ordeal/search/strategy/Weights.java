@@ -7,7 +7,7 @@ import java.util.List;
 ///
 /// A plain number is the weight of a [FaultStrategy] relative to the others. In a list, each choice appears as often as its weight.
 public final class Weights {
-    // Planner
+    // DrawnTries and StrikeDraws
     public static final int MUTATION_PERCENT = 20;
     public static final int FIRST_START_CRASH_PERCENT = 12;
     public static final int RARE_WORK_CRASH_PERCENT = 30;

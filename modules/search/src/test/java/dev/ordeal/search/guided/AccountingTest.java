@@ -6,9 +6,9 @@ import dev.ordeal.applicationchecks.serial.SerialCheck;
 import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.Specs;
+import dev.ordeal.search.application.ApplicationMeasurements;
 import dev.ordeal.search.application.EpisodeResults;
 import dev.ordeal.search.application.EventPoint;
-import dev.ordeal.search.application.Measurements;
 import dev.ordeal.search.application.Profile;
 import dev.ordeal.search.application.Site;
 import dev.ordeal.search.coverage.Corpus;
@@ -21,6 +21,10 @@ import dev.ordeal.search.experiment.ListedExperiment.Kind;
 import dev.ordeal.search.experiment.ListedExperiment.State;
 import dev.ordeal.search.experiment.Sighting;
 import dev.ordeal.search.experiment.Sighting.Status;
+import dev.ordeal.search.planning.Measurements;
+import dev.ordeal.search.planning.Observation;
+import dev.ordeal.search.planning.Space;
+import dev.ordeal.search.planning.StoreMeasurements;
 import dev.ordeal.search.serial.ModelService;
 import dev.ordeal.search.serial.ModelService.Behaviour;
 import dev.ordeal.search.serial.SerialLesson;
@@ -195,19 +199,17 @@ final class AccountingTest {
                             1,
                             1,
                             List.of(),
-                            List.of(),
-                            List.of(),
-                            null,
-                            null,
-                            plans.tries() == 0 ? PROFILE : null,
-                            new EpisodeResults(episodes.size(), reached, "", List.of()),
-                            lesson,
                             null,
                             List.of(),
-                            List.of(),
-                            null,
-                            null,
-                            null);
+                            StoreMeasurements.NONE,
+                            new ApplicationMeasurements(
+                                    List.of(),
+                                    List.of(),
+                                    null,
+                                    plans.tries() == 0 ? PROFILE : null,
+                                    new EpisodeResults(episodes.size(), reached, "", List.of()),
+                                    lesson,
+                                    List.of()));
             Observation seen =
                     new Observation(
                             ExitCode.VALID,
@@ -236,7 +238,7 @@ final class AccountingTest {
         }
 
         SearchSummary summary() {
-            return counts.summary(Reach.of(space, plans), plans.bounds(space), Set.of(), false);
+            return counts.summary(Reach.of(space, plans), plans.bounds(), Set.of(), false);
         }
 
         @Override

@@ -9,19 +9,20 @@ import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
-import dev.ordeal.search.Rng;
 import dev.ordeal.search.Specs;
+import dev.ordeal.search.application.ApplicationMeasurements;
 import dev.ordeal.search.application.Calibration;
 import dev.ordeal.search.application.EpisodeResults;
-import dev.ordeal.search.application.Measurements;
 import dev.ordeal.search.application.Site;
+import dev.ordeal.search.planning.Measurements;
+import dev.ordeal.search.planning.Observation;
+import dev.ordeal.search.planning.SearchBounds;
+import dev.ordeal.search.planning.Space;
+import dev.ordeal.search.planning.StoreMeasurements;
 import dev.ordeal.workloads.plan.PlanJson;
-import dev.ordeal.workloads.plan.RunRules;
-import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -47,23 +48,7 @@ final class ApplicationPlannerTest {
     private String tolerates = "{\"kill:api\": false}";
 
     private Space space(Set<Space.Part> fixed) throws IOException {
-        Path file =
-                Files.writeString(
-                        directory.resolve("ordeal.yaml"),
-                        """
-                        name: app
-                        services:
-                          db: {start: [sleep, "1"], count: 3, ports: [5000]}
-                          api: {start: [sleep, "1"], count: 2, ports: {client: 8000}}
-                        operations:
-                          buy: {http: "POST /{key}/{value}"}
-                          close: {http: "POST /{key}", at: end}
-                        tolerates: %s
-                        """
-                                .formatted(tolerates));
-        RunSpec calm = Specs.ofOperations(file, 5);
-        return new Space(
-                calm.with(Space.defaultFaults(calm)), RunRules.DEFAULT, fixed, null, null, null);
+        return Specs.describeShop(directory, tolerates, fixed);
     }
 
     /// Draws whole generations, and tells the search that every strike took effect.
@@ -97,19 +82,17 @@ final class ApplicationPlannerTest {
                                         new Measurements.Timer(
                                                 "api", 30 * SECOND, plans.size() == 2),
                                         new Measurements.Timer("db", 300 * SECOND, false)),
-                                plan.plan().strikes().stream().map(Strike::id).toList(),
-                                SITES,
-                                calibration,
-                                null,
-                                null,
-                                EpisodeResults.NONE,
-                                null,
                                 null,
                                 List.of(),
-                                List.of(),
-                                null,
-                                null,
-                                null);
+                                StoreMeasurements.NONE,
+                                new ApplicationMeasurements(
+                                        plan.plan().strikes().stream().map(Strike::id).toList(),
+                                        SITES,
+                                        calibration,
+                                        null,
+                                        EpisodeResults.NONE,
+                                        null,
+                                        List.of()));
                 search.learn(
                         search.delta(new Observation(result, "", "", 1, 0, Map.of(), measured)),
                         /* syscalls= */ 0);
@@ -153,7 +136,7 @@ final class ApplicationPlannerTest {
                     .allMatch(arrival -> arrival.operation().f().equals("buy"));
         }
         assertThat(PlanJson.read(PlanJson.write(plans.get(3)))).isEqualTo(plans.get(3));
-        SearchBounds bounds = search.bounds(space);
+        SearchBounds bounds = search.bounds();
         assertThat(bounds.untried()).isZero();
         assertThat(bounds.faultsOff())
                 .contains("kill:api", "power:api", "clock")
@@ -232,36 +215,12 @@ final class ApplicationPlannerTest {
     }
 
     @Test
-    void besideEpisodesEverySecondCrowdHasALongHistoryOnOneKeyBeforeItsFaults() throws IOException {
-        tolerates = "{}";
-        Space space = space(Set.of());
-        Crowds crowds = new Crowds(space, new Swarm(space));
-        SITES.forEach(site -> crowds.grid.add(site, false));
-        for (int index = 0; index < 6; index++) {
-            Crowds.Crowd crowd = crowds.besideEpisodes(Rng.of(1, index));
-            if (index % 2 == 1) {
-                Scenario plan = crowds.draw(crowd, index).orElseThrow().whole();
-
-                assertThat(plan.plan().arrivals())
-                        .filteredOn(
-                                arrival -> arrival.atNanos() < plan.strikes().getFirst().atNanos())
-                        .hasSizeGreaterThan(200)
-                        .map(arrival -> arrival.operation().key())
-                        .containsOnly("k1");
-                assertThat(plan.strikes())
-                        .map(strike -> strike.fault().kind())
-                        .contains("hold", "kill", "power");
-            }
-        }
-    }
-
-    @Test
     void aTryWithoutAVerdictExtendsNoBound() throws IOException {
         Space space = space(CROWDS);
         GuidedPlans search = new GuidedPlans(space);
         tries(search, 9, ExitCode.UNDECIDED);
-        assertThat(search.bounds(space).grid()).isNotEmpty().allMatch(cell -> cell.tries() == 0);
-        assertThat(search.bounds(space).longestFaultNanos()).isZero();
+        assertThat(search.bounds().grid()).isNotEmpty().allMatch(cell -> cell.tries() == 0);
+        assertThat(search.bounds().longestFaultNanos()).isZero();
     }
 
     @Test

@@ -4,10 +4,7 @@ import static dev.ordeal.search.strategy.Window.SECOND;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.nemesis.cluster.Timing;
-import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.search.Specs;
-import dev.ordeal.search.application.Measurements;
-import dev.ordeal.search.application.Share;
 import dev.ordeal.search.coverage.Activity;
 import dev.ordeal.search.coverage.ActivityStep;
 import dev.ordeal.search.coverage.RoundResults;
@@ -15,6 +12,13 @@ import dev.ordeal.search.experiment.Account;
 import dev.ordeal.search.experiment.EarlierSearches;
 import dev.ordeal.search.experiment.ListedExperiment;
 import dev.ordeal.search.experiment.ListedExperiment.State;
+import dev.ordeal.search.experiment.Share;
+import dev.ordeal.search.planning.Measurements;
+import dev.ordeal.search.planning.Observation;
+import dev.ordeal.search.planning.Space;
+import dev.ordeal.search.planning.TestMeasurements;
+import dev.ordeal.search.store.StorePlanner;
+import dev.ordeal.search.store.TryKind;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunRules;
@@ -60,7 +64,7 @@ final class FirstPassTest {
                 int index = plans.tries();
                 Measurements measured = TestMeasurements.NONE;
                 long calls = CALLS_OF_DRAWN_TRY;
-                if (plans.planner.isOfFirstPass(index)) {
+                if (isOfFirstPass(plans, index)) {
                     ofPass.add(plans.plan(index));
                     measured = TestMeasurements.withRounds(answer(ofPass.getLast()));
                     calls = callsOfRound * ofPass.getLast().laterRounds().size();
@@ -98,7 +102,7 @@ final class FirstPassTest {
         }
 
         Account account() {
-            return plans.planner.experiments.account();
+            return plans.experiments.account();
         }
 
         List<String> listIds(State state) {
@@ -115,6 +119,10 @@ final class FirstPassTest {
 
     private static Stream<String> listPurposes(Scenario plan) {
         return plan.laterRounds().stream().map(Timing.Round::purpose);
+    }
+
+    private static boolean isOfFirstPass(GuidedPlans plans, int index) {
+        return ((StorePlanner) plans.planner).kindOf(index) instanceof TryKind.Experiments;
     }
 
     private static Space newSpace() {
@@ -217,22 +225,10 @@ final class FirstPassTest {
     }
 
     @Test
-    void theSummaryNamesTheFaultsThatAnActivityLacks() {
-        RunSpec spec = newSpace().base();
-        Space space = Specs.toSearchSpace(spec);
-        List<Fault> unaimed =
-                space.faults(3).stream().filter(fault -> !fault.aimsAtTheLeader()).toList();
-        PassRounds rounds = new PassRounds(spec.services().nodes(), unaimed, SECOND, true);
-
-        assertThat(rounds.findObstacle(Activity.TRUNCATION, space.system()))
-                .contains("that needs the fault partition:leader");
-    }
-
-    @Test
     void theExperimentsOfAViolatedTryThatCameOutOfOrderCountWhenTheSearchEnds() {
         PlannedSearch search = new PlannedSearch(newSpace());
         GuidedPlans plans = search.plans;
-        while (!plans.planner.isOfFirstPass(plans.tries())) {
+        while (!isOfFirstPass(plans, plans.tries())) {
             search.run(plans.tries() + 1);
         }
         RoundResults rounds = search.answer(plans.plan(plans.tries()));

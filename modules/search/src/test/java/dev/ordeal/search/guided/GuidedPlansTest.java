@@ -10,10 +10,16 @@ import dev.ordeal.nemesis.system.Systems;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.search.Specs;
 import dev.ordeal.search.Tolerance;
-import dev.ordeal.search.application.Measurements;
 import dev.ordeal.search.coverage.Feature;
 import dev.ordeal.search.coverage.Features;
 import dev.ordeal.search.experiment.Account;
+import dev.ordeal.search.planning.HarmlessCause;
+import dev.ordeal.search.planning.Measurements;
+import dev.ordeal.search.planning.Observation;
+import dev.ordeal.search.planning.SearchBounds;
+import dev.ordeal.search.planning.Space;
+import dev.ordeal.search.planning.StateSummary;
+import dev.ordeal.search.planning.TestMeasurements;
 import dev.ordeal.search.strategy.RestartBudget;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.campaign.Shard;
@@ -200,8 +206,7 @@ final class GuidedPlansTest {
 
     private static boolean restartsAfter(String needs, String event) {
         GuidedPlans search = surveyed(ExitCode.VALID, event);
-        search.planner.learnFinding(
-                Signature.of("etcd", "register", "lost write", needs, List.of()));
+        search.learnFinding(Signature.of("etcd", "register", "lost write", needs, List.of()));
         return LongStream.range(1, search.size())
                 .mapToObj(search::plan)
                 .flatMap(plan -> plan.strikes().stream())

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.ordeal.search.Specs;
+import dev.ordeal.search.coverage.Candidate;
 import dev.ordeal.search.coverage.Corpus;
 import dev.ordeal.search.coverage.Feature;
 import dev.ordeal.search.experiment.EarlierSearches;
+import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.triage.KnownBugs;
 import dev.ordeal.workloads.campaign.Threads;
 import dev.ordeal.workloads.plan.RunRules;
@@ -139,7 +141,7 @@ final class JournalTest {
                         new Corpus.Entry(
                                 new Feature(Feature.Kind.PAIR, "log a > b", "log c > d"),
                                 5,
-                                new GuidedPlans(space()).planner.draw(0))));
+                                Candidate.of(new GuidedPlans(space()).plan(0)))));
         Path file = directory.resolve("corpus.json.gz");
         CorpusFile.write(
                 file, corpus, EarlierSearches.NONE, ProgramFingerprints.NONE, List.of(), space());

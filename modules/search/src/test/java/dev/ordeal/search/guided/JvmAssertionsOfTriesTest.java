@@ -3,6 +3,7 @@ package dev.ordeal.search.guided;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.search.Specs;
+import dev.ordeal.search.planning.Space;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.Scenario;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.search.Specs;
 import dev.ordeal.search.experiment.EarlierSearches;
+import dev.ordeal.search.planning.Space;
 import dev.ordeal.workloads.campaign.ShardFile;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -99,7 +100,8 @@ final class ReleasedFormatsTest {
                     assertThat(line).hasNoNullFieldsOrPropertiesExcept("unlearnedIndex");
                     assertThat(line.isPlanUnknown()).isEqualTo(arePlansUnknown);
                     assertThat(line.lesson().observation().activeNanos()).isPositive();
-                    assertThat(line.lesson().observation().measurements().episodes()).isNotNull();
+                    assertThat(line.lesson().observation().measurements().application().episodes())
+                            .isNotNull();
                     assertThat(line.lesson().observation().serialLesson().otherJobs())
                             .hasNoNullFieldsOrProperties();
                 });

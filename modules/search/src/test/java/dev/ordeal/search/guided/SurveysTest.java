@@ -10,11 +10,15 @@ import dev.ordeal.nemesis.cluster.Timing.IdleSlack.Period;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.Specs;
 import dev.ordeal.search.Tolerance;
-import dev.ordeal.search.application.Measurements;
-import dev.ordeal.search.application.SurveyFacts;
 import dev.ordeal.search.coverage.Corpus;
 import dev.ordeal.search.coverage.Feature;
 import dev.ordeal.search.experiment.EarlierSearches;
+import dev.ordeal.search.planning.HarmlessCause;
+import dev.ordeal.search.planning.Measurements;
+import dev.ordeal.search.planning.Observation;
+import dev.ordeal.search.planning.Space;
+import dev.ordeal.search.planning.SurveyFacts;
+import dev.ordeal.search.planning.TestMeasurements;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.virtual.world.ThreadProfile;
 import dev.ordeal.workloads.execute.Outcome;
@@ -126,7 +130,7 @@ final class SurveysTest {
         assertThat(listSurveys(search))
                 .isEqualTo(sizes.stream().distinct().map(sizes::indexOf).toList());
         assertThat(plans).allMatch(plan -> findSlackOfLoad(plan).isEmpty());
-        assertThat(search.bounds(space(5)).busiestThread()).isEmpty();
+        assertThat(search.bounds().busiestThread()).isEmpty();
     }
 
     @Test
@@ -184,7 +188,7 @@ final class SurveysTest {
     @Test
     void aRefusedTrialOfASizeIsNeitherAFindingNorADoubt() {
         GuidedPlans search = new GuidedPlans(space(3));
-        while (search.planner.sizes.findTrial(search.tries()).isEmpty()) {
+        while (!search.planner.testsDataSize(search.tries())) {
             run(search, 1, plan -> observe(FEW_CALLS, 0));
         }
         TryResult refused = failBy(null, "HTTP 413");
@@ -203,11 +207,7 @@ final class SurveysTest {
 
         assertThat(search.learnWithoutTriage(refused)).isEqualTo(ExitCode.UNDECIDED);
         assertThat(
-                        counts.summary(
-                                        Reach.of(space(3), search),
-                                        search.bounds(space(3)),
-                                        Set.of(),
-                                        false)
+                        counts.summary(Reach.of(space(3), search), search.bounds(), Set.of(), false)
                                 .whyIncomplete())
                 .isEmpty();
     }
@@ -218,7 +218,7 @@ final class SurveysTest {
         run(search, 1, plan -> observe(POLLING, 0));
         run(search, 1, plan -> observe(POLLING, 0).excused(HarmlessCause.TOO_HARSH));
 
-        assertThat(search.planner.surveys.slack.isAllowed()).isTrue();
+        assertThat(findSlackOfLoad(search.plan(search.tries()))).isPresent();
     }
 
     @Test
@@ -255,7 +255,7 @@ final class SurveysTest {
                 plans.stream().skip(2).flatMap(plan -> findSlackOfLoad(plan).stream()).toList();
         assertThat(slacks).hasSizeBetween(20, 27).allMatch(slack -> slack.nanos() <= 40 * MILLI);
         assertThat(PlanJson.read(PlanJson.write(plans.get(2)))).isEqualTo(plans.get(2));
-        assertThat(search.bounds(space(3)).busiestThread())
+        assertThat(search.bounds().busiestThread())
                 .isEqualTo(
                         "Busiest thread: \"Dispatcher\", with 40 % of 20,000 system calls in a virtual second. Threads that wake with nothing to do make 90 %, so most tries let them sleep up to 40 ms longer");
     }
@@ -266,7 +266,7 @@ final class SurveysTest {
         List<Scenario> plans = run(search, 30, plan -> observe(POLLING, 1));
 
         assertThat(plans.subList(2, 30)).allMatch(plan -> findSlackOfLoad(plan).isEmpty());
-        assertThat(search.bounds(space(3)).busiestThread()).contains("their timers stay exact");
+        assertThat(search.bounds().busiestThread()).contains("their timers stay exact");
     }
 
     @Test
@@ -279,7 +279,7 @@ final class SurveysTest {
                 new Corpus(),
                 EarlierSearches.NONE,
                 ProgramFingerprints.NONE,
-                first.planner.surveys.listReusable(),
+                first.planner.listReusableSurveys(),
                 space(3));
         CorpusFile stored = CorpusFile.find(file).orElseThrow();
         GuidedPlans later = new GuidedPlans(space(3), stored.surveys());

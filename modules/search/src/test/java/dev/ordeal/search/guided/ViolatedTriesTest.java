@@ -17,6 +17,8 @@ import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.search.Specs;
 import dev.ordeal.search.Try;
+import dev.ordeal.search.planning.Observation;
+import dev.ordeal.search.planning.Space;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.workloads.execute.Outcome;
 import java.util.List;
@@ -87,7 +89,7 @@ final class ViolatedTriesTest {
         assertThat(Reach.of(space, plans).faults())
                 .containsEntry("partition", true)
                 .containsEntry("pause", false);
-        assertThat(plans.bounds(space).longestFaultNanos()).isEqualTo(30 * SECOND);
+        assertThat(plans.bounds().longestFaultNanos()).isEqualTo(30 * SECOND);
         assertThat(plans.behaviours()).isEmpty();
         assertThat(plans.tries()).isZero();
     }
@@ -97,6 +99,6 @@ final class ViolatedTriesTest {
         learnAsUnlearned(cutDuringPartition(new Verdict.Valid("holds")));
 
         assertThat(Reach.of(space, plans).faults()).doesNotContainValue(true);
-        assertThat(plans.bounds(space).longestFaultNanos()).isZero();
+        assertThat(plans.bounds().longestFaultNanos()).isZero();
     }
 }

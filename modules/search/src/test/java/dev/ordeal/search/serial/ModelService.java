@@ -7,7 +7,7 @@ import dev.ordeal.applicationchecks.serial.SerialCheck;
 import dev.ordeal.applicationchecks.serial.SerialHistory;
 import dev.ordeal.applicationchecks.serial.Variant;
 import dev.ordeal.search.Specs;
-import dev.ordeal.search.guided.Space;
+import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.trace.Step;
 import dev.ordeal.workloads.plan.Episode;
 import dev.ordeal.workloads.plan.RunSpec;

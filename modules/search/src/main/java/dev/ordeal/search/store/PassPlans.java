@@ -1,0 +1,236 @@
+package dev.ordeal.search.store;
+
+import static dev.ordeal.search.strategy.Window.SECOND;
+
+import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.AtService;
+import dev.ordeal.nemesis.fault.DefinedFault;
+import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.system.Compaction;
+import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.search.Rng;
+import dev.ordeal.search.coverage.Activity;
+import dev.ordeal.search.coverage.Candidate;
+import dev.ordeal.search.planning.Space;
+import dev.ordeal.search.planning.Swarm;
+import dev.ordeal.search.store.PassRounds.Load;
+import dev.ordeal.search.store.PassRounds.Round;
+import dev.ordeal.workloads.plan.RunPlan.Period;
+import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.workload.OperationMix;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/// Joins [rounds][PassRounds] to the tries of the [FirstPass], and estimates what they cost. A try begins with a load without faults. Its
+/// rounds hit one node wherever they can choose, and that node takes over at the end.
+///
+/// Costs are counted in *units*: a unit is the time of an election, or 15 operations.
+record PassPlans(Space space, Swarm swarm, PassRounds rounds) {
+    /// About what a try with drawn faults costs.
+    static final int UNITS_OF_DRAWN_TRY = 40;
+
+    /// The start of the nodes, the first load, healing and the final reads.
+    private static final int UNITS_OF_EMPTY_TRY = 12;
+
+    private static final int OPERATIONS_PER_UNIT = 15;
+    private static final int KEYS_OF_ROUND = 4;
+
+    /// The first load, which has no faults.
+    private static final long HEALTHY_NANOS = SECOND;
+
+    /// The pause after that load. The run asks the cluster whether it has recovered even then.
+    private static final long FIRST_PAUSE_NANOS = SECOND;
+
+    PassPlans withDoubledRecovery() {
+        return new PassPlans(space, swarm, rounds.withDoubledRecovery());
+    }
+
+    double estimateUnits(PassTask task) {
+        return estimateUnits(sketch(task));
+    }
+
+    double estimateUnitsOfTry(List<PassTask> tasks) {
+        return UNITS_OF_EMPTY_TRY
+                + arrange(tasks, Rng.of(0, 0)).stream().mapToDouble(this::estimateUnits).sum();
+    }
+
+    private double estimateUnits(Round round) {
+        double nanos = rounds.recoveryNanos() + round.lengthNanos();
+        return nanos / Math.max(SECOND / 2, rounds.electionNanos())
+                + round.loads().stream().mapToDouble(Load::operations).sum() / OPERATIONS_PER_UNIT;
+    }
+
+    /// Plans a round only for its length and its load.
+    private Round sketch(PassTask task) {
+        return rounds.plan(task, rounds.nodes().getFirst(), Rng.of(0, 0));
+    }
+
+    /// Whether one try has the time for these tasks, which only `--time` limits.
+    boolean hasTimeFor(List<PassTask> tasks) {
+        return fitsInTime(tasks.stream().map(this::sketch).toList());
+    }
+
+    private boolean fitsInTime(List<Round> planned) {
+        long nanos =
+                HEALTHY_NANOS
+                        + FIRST_PAUSE_NANOS
+                        + planned.stream().mapToLong(Round::lengthNanos).sum()
+                        + (planned.size() - 1) * rounds.recoveryNanos();
+        return !space.fixed().contains(Space.Part.TIME) || nanos <= space.base().time().toNanos();
+    }
+
+    /// Plans the rounds of a try, in their order. Those that [come last][PassTask.AtStep#comesLast] follow the takeover, and hit
+    /// another node.
+    private List<Round> arrange(List<PassTask> tasks, Rng rng) {
+        List<NodeId> candidates =
+                new ArrayList<>(
+                        space.base().services().clientNodes().stream()
+                                .filter(rounds.nodes()::contains)
+                                .toList());
+        NodeId victim = rng.oneOf(candidates);
+        candidates.remove(victim);
+        NodeId laterVictim = candidates.isEmpty() ? victim : rng.oneOf(candidates);
+        List<Round> planned = new ArrayList<>();
+        List<Round> withTakeovers = new ArrayList<>();
+        List<Round> afterTakeover = new ArrayList<>();
+        // A transfer replaces the victim's data, so it would hide what an earlier round has
+        // damaged.
+        for (PassTask task :
+                tasks.stream().sorted(Comparator.comparing(it -> !strikesTransfer(it))).toList()) {
+            if (task instanceof PassTask.AtStep at && at.comesLast()) {
+                afterTakeover.add(rounds.plan(task, laterVictim, rng));
+            } else {
+                selectLeaderFor(task, victim, laterVictim)
+                        .ifPresent(leader -> withTakeovers.add(rounds.planTakeover(leader, rng)));
+                Round round = rounds.plan(task, victim, rng);
+                planned.add(round);
+                withTakeovers.add(round);
+            }
+        }
+        if (tasks.stream().anyMatch(PassPlans::hitsVictim)) {
+            withTakeovers.add(rounds.planTakeover(victim, rng));
+        }
+        withTakeovers.addAll(afterTakeover);
+        planned.addAll(afterTakeover);
+        return fitsInTime(withTakeovers) ? withTakeovers : planned;
+    }
+
+    /// Selects the node that must lead before a task, so that a user's fault at the leader or at a follower hits the victim. It is empty if
+    /// any node may lead, or the leader is fixed.
+    private Optional<NodeId> selectLeaderFor(PassTask task, NodeId victim, NodeId other) {
+        if (!rounds.elects()
+                || !(task instanceof PassTask.WithFault(Fault aimed)
+                        && AtService.unwrap(aimed) instanceof DefinedFault fault)) {
+            return Optional.empty();
+        }
+        return switch (fault.target()) {
+            case LEADER -> Optional.of(victim);
+            case FOLLOWER -> Optional.of(other);
+            case ONE, MINORITY, ALL -> Optional.empty();
+        };
+    }
+
+    private static boolean strikesTransfer(PassTask task) {
+        return task instanceof PassTask.AtStep at && at.step().activity() == Activity.TRANSFER;
+    }
+
+    private static boolean hitsVictim(PassTask task) {
+        return switch (task) {
+            case PassTask.WithFault experiment -> experiment.isOwn();
+            case PassTask.AtStep experiment ->
+                    experiment.step().activity().isOfChosenNode() && !experiment.comesLast();
+            case PassTask.Survey survey -> false;
+        };
+    }
+
+    Candidate plan(List<PassTask> tasks, Rng rng) {
+        List<Period> periods = new ArrayList<>();
+        List<Timing.Round> boundaries = new ArrayList<>();
+        List<Strike> strikes = new ArrayList<>();
+        periods.add(
+                toPeriod(Load.ofChanges(0, HEALTHY_NANOS, 2 * PassRounds.FEW_OPERATIONS), 0, 0));
+        long endNanos = HEALTHY_NANOS;
+        for (Round round : arrange(tasks, rng)) {
+            long originNanos =
+                    endNanos + (boundaries.isEmpty() ? FIRST_PAUSE_NANOS : rounds.recoveryNanos());
+            boundaries.add(
+                    new Timing.Round(
+                            endNanos,
+                            Timing.CALM.latencyNanos(),
+                            Timing.CALM.syncNanos(),
+                            round.purpose()));
+            for (Load load : round.loads()) {
+                periods.add(toPeriod(load, originNanos, boundaries.size()));
+            }
+            for (Strike strike : round.strikes()) {
+                strikes.add(strike.beginningAt(originNanos + strike.atNanos()));
+            }
+            endNanos = originNanos + round.lengthNanos();
+        }
+        // With --time, the load goes on after the last round.
+        long lengthNanos = space.either(Space.Part.TIME, space.base().time().toNanos(), endNanos);
+        if (lengthNanos > endNanos) {
+            Load tail =
+                    new Load(
+                            0,
+                            lengthNanos - endNanos,
+                            4 * PassRounds.FEW_OPERATIONS,
+                            OperationMix.NONE);
+            periods.add(toPeriod(tail, endNanos, boundaries.size()));
+        }
+
+        Scenario load =
+                swarm.inPeriods(
+                        swarm.drawCalm(rounds.nodes().size(), SECOND, 1, 1, rng),
+                        periods,
+                        selectSettings());
+        // Without resets, a node that was cut off would learn all that it has missed from the held
+        // messages.
+        Timing timing =
+                Objects.requireNonNull(load.timing())
+                        .withResets()
+                        .withLaterRounds(boundaries)
+                        .sleepingWhenIdle();
+        return new Candidate(load.withTiming(timing), lengthNanos)
+                .continued(0, strikes, lengthNanos);
+    }
+
+    /// Converts a part of a round's load into a period of the try's load.
+    ///
+    /// @param originNanos the time in the try from which the times of that round count
+    /// @param round the number of that round in the try, which decides its keys
+    private Period toPeriod(Load load, long originNanos, int round) {
+        int firstKey = load.mix() == OperationMix.READS ? 0 : round * KEYS_OF_ROUND;
+        int keys = (round + 1) * KEYS_OF_ROUND - firstKey;
+        double rate = load.operations() * 1e9 / (load.toNanos() - load.fromNanos());
+        return new Period(
+                originNanos + load.fromNanos(),
+                originNanos + load.toNanos(),
+                space.either(Space.Part.RATE, space.base().rate(), rate),
+                load.mix(),
+                space.either(Space.Part.KEYS, 0, firstKey),
+                space.either(Space.Part.KEYS, space.base().keys(), keys));
+    }
+
+    /// Selects the smallest value of each setting about compaction, and the default of the others. They are the same in all tries, because
+    /// the steps depend on them.
+    private Map<String, String> selectSettings() {
+        Map<String, String> settings = new TreeMap<>();
+        Explorable.of(space.system())
+                .settings()
+                .forEach((name, values) ->
+                        settings.put(
+                                name,
+                                CatchUpPlanner.findSmallest(values)
+                                        .filter(value -> Compaction.NAMES.matcher(name).find())
+                                        .orElse(values.getFirst())));
+        return settings;
+    }
+}
