@@ -25,6 +25,20 @@ public record Link(NodeId from, NodeId to) implements Comparable<Link> {
         return links;
     }
 
+    /// Both directions of every link between a group and the other nodes of a cluster.
+    public static List<Link> around(Collection<NodeId> group, Collection<NodeId> cluster) {
+        List<Link> links = new ArrayList<>();
+        for (NodeId inside : group) {
+            for (NodeId outside : cluster) {
+                if (!group.contains(outside)) {
+                    links.add(new Link(inside, outside));
+                    links.add(new Link(outside, inside));
+                }
+            }
+        }
+        return links;
+    }
+
     public Link reverse() {
         return new Link(to, from);
     }

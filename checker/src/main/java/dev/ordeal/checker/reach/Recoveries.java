@@ -1,11 +1,11 @@
 package dev.ordeal.checker.reach;
 
+import dev.ordeal.checker.history.Connectivity;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.NemesisEvent.LiftProbed;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.StrikeEffect;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -105,18 +105,8 @@ final class Recoveries {
     /// Whether these cuts keep a node from exchanging messages with a majority, even through other nodes. It can then get no change
     /// acknowledged.
     private boolean lacksMajority(String node, List<Direction> cut) {
-        List<String> reached = new ArrayList<>(List.of(node));
-        for (int i = 0; i < reached.size(); i++) {
-            String from = reached.get(i);
-            for (String peer : nodes) {
-                if (!reached.contains(peer)
-                        && !cut.contains(new Direction(from, peer))
-                        && !cut.contains(new Direction(peer, from))) {
-                    reached.add(peer);
-                }
-            }
-        }
-        return 2 * reached.size() <= nodes.size();
+        Connectivity links = new Connectivity(nodes, cut);
+        return !links.isMajority(links.findComponent(node).size());
     }
 
     /// Finds the first probe after this time that has confirmed the healing of such a strike.

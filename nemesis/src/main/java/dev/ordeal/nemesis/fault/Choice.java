@@ -41,9 +41,7 @@ record Choice(
 
     /// Both directions of every link between a group and the other nodes.
     List<Link> around(List<NodeId> group) {
-        List<NodeId> others = new ArrayList<>(cluster);
-        others.removeAll(group);
-        return group.stream().flatMap(one -> others.stream().flatMap(it -> both(one, it))).toList();
+        return Link.around(group, cluster);
     }
 
     /// Both directions of every link of the nodes that it may hit.

@@ -12,7 +12,6 @@ import dev.ordeal.nemesis.fault.StepEffect;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
@@ -70,16 +69,7 @@ public record Disruptions(List<NodeId> nodes) {
 
     /// Returns the course that cuts a group off from all other nodes, in both directions.
     public Course cutOff(List<NodeId> group) {
-        SortedSet<Link> links = new TreeSet<>();
-        for (NodeId inside : group) {
-            nodes.stream()
-                    .filter(outside -> !group.contains(outside))
-                    .forEach(outside -> {
-                        links.add(new Link(inside, outside));
-                        links.add(new Link(outside, inside));
-                    });
-        }
-        return Course.of(new Injection.Cut(links));
+        return Course.of(new Injection.Cut(new TreeSet<>(Link.around(group, nodes))));
     }
 
     private Optional<Disruption> classify(StepEffect effect, List<NodeId> hit) {
