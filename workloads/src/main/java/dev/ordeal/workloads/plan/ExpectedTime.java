@@ -14,11 +14,6 @@ public final class ExpectedTime {
     /// What the probe of a held strike adds to it: mostly a failover.
     private static final long PROBE_NANOS = 2 * SECOND;
 
-    /// A simulated run holds a few partitions for a minute.
-    private static final int LONG_ISOLATIONS = 3;
-
-    private static final long LONG_ISOLATION_NANOS = 60 * SECOND;
-
     /// The first answers, the final reads and the check.
     private static final long AROUND_LOAD_NANOS = 5 * SECOND;
 
@@ -81,9 +76,11 @@ public final class ExpectedTime {
                             .count();
             long longIsolations =
                     scenario.rules().probes().awaitsFailover()
-                            ? Math.min(cuts, LONG_ISOLATIONS)
+                            ? Math.min(cuts, HardestCasePlan.MAX_LONG_ISOLATIONS)
                             : 0;
-            return plannedNanos + probesNanos + longIsolations * LONG_ISOLATION_NANOS;
+            return plannedNanos
+                    + probesNanos
+                    + longIsolations * HardestCasePlan.LONG_ISOLATION_NANOS;
         }
         long lastEndNanos = held.stream().mapToLong(Strike::endNanos).max().orElse(0);
         return Math.max(plannedNanos, lastEndNanos + probesNanos);

@@ -23,6 +23,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Works out which [hardest cases][Premise#isHardestCase] the requested faults allow, and how many held strikes they need.
 public final class HardestCasePlan {
+    /// How long a simulated run keeps a few nodes cut off, at most.
+    public static final long LONG_ISOLATION_NANOS = 60_000_000_000L;
+
+    /// The leader alone, the leader with followers, and a follower; or three nodes, if the leader is unknown.
+    public static final int MAX_LONG_ISOLATIONS = 3;
+
     private static final int MAX_CRASHES = 5;
 
     private final Scenario scenario;
@@ -31,7 +37,7 @@ public final class HardestCasePlan {
     private final Disruptions disruptions;
     private final @Nullable ServicePromise promise;
 
-    public HardestCasePlan(Scenario scenario, ProbePlanner planner) {
+    HardestCasePlan(Scenario scenario, ProbePlanner planner) {
         this.scenario = scenario;
         this.spec = scenario.spec();
         this.planner = planner;

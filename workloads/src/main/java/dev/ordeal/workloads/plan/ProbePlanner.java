@@ -32,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Works out which [mistakes][Mistake] the run of a plan can test, and gives a new plan the probes and strikes for them.
 public final class ProbePlanner {
@@ -42,6 +43,9 @@ public final class ProbePlanner {
     private final Absences absences;
     private final List<Mistake> mistakes;
     private final boolean hasReplicas;
+
+    /// Null until somebody asks for it.
+    private @Nullable HardestCasePlan hardestCases;
 
     public ProbePlanner(Scenario scenario) {
         this.scenario = scenario;
@@ -58,6 +62,13 @@ public final class ProbePlanner {
 
     public List<Mistake> mistakes() {
         return mistakes;
+    }
+
+    public HardestCasePlan planHardestCases() {
+        if (hardestCases == null) {
+            hardestCases = new HardestCasePlan(scenario, this);
+        }
+        return hardestCases;
     }
 
     public RetryPlanner planRetries() {
@@ -237,7 +248,7 @@ public final class ProbePlanner {
                 !probes.sendsProbes() || probes.awaitsFailover(),
                 Premise.MAY_PROLONG_STRIKES,
                 premises);
-        premises.addAll(new HardestCasePlan(scenario, this).listPremises());
+        premises.addAll(planHardestCases().listPremises());
         RetryPlanner retries = planRetries();
         MemberPlanner members = planMembers();
         premises.addAll(retries.listPremises());
@@ -413,7 +424,7 @@ public final class ProbePlanner {
     /// Lists the roles of the nodes that held strikes must hit. If the leader is unknown, each node gets one. A follower needs no
     /// pause if it can be cut off.
     private List<Role> listRoles(Kind kind) {
-        HardestCasePlan hardest = new HardestCasePlan(scenario, this);
+        HardestCasePlan hardest = planHardestCases();
         if (!kind.isolates()) {
             int crashes =
                     hardest.countCrashesWithoutLeader() + (hardest.testsLeadersCopy(kind) ? 1 : 0);

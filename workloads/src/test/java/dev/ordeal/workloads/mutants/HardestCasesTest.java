@@ -78,6 +78,16 @@ final class HardestCasesTest {
                 .isEmpty();
     }
 
+    /// With this seed, the key that the snapshot lacks has a delete of unknown outcome.
+    @Tag("nightly")
+    @Test
+    void anOpenDeleteDoesNotHideALostKey() {
+        Flaw flaw = new SnapshotLoss(SnapshotLoss.Part.LAST_KEY, /* isOnDisk= */ true);
+        MutantRun run = new MutantRun(flaw, "kv", flaw.faults(), Setting.LOW_RATE, 92);
+
+        assertThat(run.runOnlyProbes().violated()).isNotEmpty();
+    }
+
     /// With fixed keys, no partition is long, and the lines say so.
     @Tag("nightly")
     @Test

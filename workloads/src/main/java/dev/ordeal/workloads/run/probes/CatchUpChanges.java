@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
-import dev.ordeal.workloads.plan.ProbePlan;
 import dev.ordeal.workloads.run.control.LoadTime;
 import dev.ordeal.workloads.run.keys.RunKeys;
 import dev.ordeal.workloads.run.probes.MajorityChanges.Change;
@@ -15,16 +14,12 @@ import dev.ordeal.workloads.workload.ProbeRound.StaleCase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /// The operations of a [CatchUpProbe]. Each change goes to a key of its own, which is then left alone until it is read, so that any
 /// entry that the node skips shows. A run without fresh keys sends the writes that fill the log to one spare key.
 final class CatchUpChanges {
-    /// The most time for the writes that fill the log.
-    private static final long FILL_NANOS = 5_000_000_000L;
-
     private final ProbeCalls calls;
     private final PreparedRounds rounds;
     private final ProbeRound round;
@@ -79,7 +74,9 @@ final class CatchUpChanges {
 
     /// Makes one more change that nothing overwrites. It is the first entry after a snapshot that has all the others.
     CompletableFuture<Void> addEntry() {
-        return fillLog(calls.nodes().getFirst(), 1, now -> false);
+        return load.isOver()
+                ? completedFuture(null)
+                : changeNextKey(calls.nodes().getFirst()).thenAccept(completion -> {});
     }
 
     private Operation drawChange(RunKeys.ProbeKey key) {
@@ -98,26 +95,20 @@ final class CatchUpChanges {
 
     private CompletableFuture<Void> fillLogNow() {
         NodeId writer = calls.nodes().getFirst();
-        LongPredicate isOver = calls.polling.patience(FILL_NANOS);
         return calls.sendAll(writer, spare.openings())
-                .thenCompose(opened -> fillLog(writer, ProbePlan.CATCH_UP_WRITES, isOver));
+                .thenCompose(opened -> new LogFiller(load, () -> changeNextKey(writer)).fill());
     }
 
-    private CompletableFuture<Void> fillLog(NodeId writer, int writes, LongPredicate isOver) {
-        if (writes <= 0 || load.isOver() || isOver.test(load.nanos())) {
-            return completedFuture(null);
-        }
+    private CompletableFuture<Completion> changeNextKey(NodeId writer) {
         RunKeys.ProbeKey key = calls.keys.hasFreshProbeKeys() ? calls.keys.takeProbeKey() : spare;
         // A key that needs an opening gets only that, which is a change too.
         Operation change = key.openings().isEmpty() ? drawChange(key) : key.openings().getFirst();
         return calls.send(writer, change)
-                .thenCompose(completion -> {
+                .thenApply(completion -> {
                     if (completion instanceof Completion.Ok) {
                         calls.keys.noteProbed(change);
                     }
-                    return completion instanceof Completion.Unknown
-                            ? completedFuture(null)
-                            : fillLog(writer, writes - 1, isOver);
+                    return completion;
                 });
     }
 

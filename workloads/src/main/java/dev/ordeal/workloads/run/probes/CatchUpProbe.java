@@ -11,7 +11,6 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.workloads.plan.Absences;
 import dev.ordeal.workloads.plan.Absences.Absence;
-import dev.ordeal.workloads.plan.HardestCasePlan;
 import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
@@ -27,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -94,7 +94,7 @@ final class CatchUpProbe {
         this.absences = new Absences(spec.services().nodes(), spec.faults());
         this.strikes = strikes;
         this.retries = retries;
-        this.restart = new HardestCasePlan(scenario, planner).selectRestart();
+        this.restart = planner.planHardestCases().selectRestart();
     }
 
     /// Aims a strike at a follower if its fault can hit one. Consecutive seeds choose different followers.
@@ -144,6 +144,17 @@ final class CatchUpProbe {
             return 0;
         }
         return spec.cluster().isRealTime() ? TAKEOVERS_IN_REAL_TIME : TAKEOVERS_IN_SIMULATION;
+    }
+
+    /// @param awaitWrite makes a change at one of the given nodes, and completes with whether one answered in time
+    Promotion newPromotion(Function<List<NodeId>, CompletableFuture<Boolean>> awaitWrite) {
+        Promotion.Means means =
+                new Promotion.Means(
+                        planner.allowsTransfer(),
+                        absences,
+                        countTakeovers(),
+                        planner.killsAllNodes());
+        return new Promotion(cluster, calls, strikes, load, means, awaitWrite);
     }
 
     /// The probe at one strike.
@@ -328,22 +339,33 @@ final class CatchUpProbe {
         }
 
         private CompletableFuture<Void> promoteAndRead() {
-            Promotion.Means means =
-                    new Promotion.Means(
-                            planner.allowsTransfer(),
-                            absences,
-                            countTakeovers(),
-                            planner.killsAllNodes());
-            Promotion promotion =
-                    new Promotion(cluster, calls, strikes, load, means, changes::changeSpareKeyAt);
+            Promotion promotion = newPromotion(changes::changeSpareKeyAt);
+            Optional<NodeId> formerWriter =
+                    calls.nodes().stream()
+                            .filter(node -> !absence.away().contains(node))
+                            .findFirst();
             return promotion
                     .runAsLeader(
                             laggard,
                             () -> readAsLeader(promotion).thenCompose(read -> repeatRequests()))
                     .thenCompose(hasRun ->
                             hasRun
-                                    ? completedFuture(null)
+                                    ? readPossiblyDeletedKeys(formerWriter.orElseThrow(), promotion)
                                     : readAsFollower().thenCompose(read -> repeatRequests()));
+        }
+
+        /// Lets another node lead, and asks it for the keys with a delete of unknown outcome. Such a delete explains why the laggard
+        /// lacks a key, until the value comes back here.
+        private CompletableFuture<Void> readPossiblyDeletedKeys(NodeId other, Promotion promotion) {
+            List<String> keys = recorder.listPossiblyDeletedKeys();
+            if (keys.isEmpty()) {
+                return completedFuture(null);
+            }
+            return promotion
+                    .runAsLeader(
+                            other,
+                            () -> newReads(keys).readUntilAnswered(other).thenAccept(read -> {}))
+                    .thenAccept(hasRun -> {});
         }
 
         private CompletableFuture<Void> repeatRequests() {
@@ -351,7 +373,11 @@ final class CatchUpProbe {
         }
 
         private KeyReads newReads() {
-            return new KeyReads(calls, load, changes::planReads, spec.seed());
+            return newReads(calls.listChangedKeys());
+        }
+
+        private KeyReads newReads(List<String> keys) {
+            return new KeyReads(calls, load, keys, changes::planReads, spec.seed());
         }
 
         /// Reads all keys at the laggard while it leads.

@@ -173,9 +173,10 @@ final class Crashes {
             List<ChangeCase> ordered = new ArrayList<>(cases);
             Collections.rotate(ordered, Math.floorMod(rotation, ordered.size()));
             calls.keys.borrowed.pauseLoad(turn.isHeld);
-            int[] attempts = {turn.isHeld ? 3 * calls.nodes().size() : 1};
             return calls.tryNodes(
-                            now -> attempts[0]-- == 0 || load.isOver(),
+                            turn.isHeld
+                                    ? calls.limitAttempts(load)
+                                    : ProbeCalls.limitAttempts(1, load),
                             node -> {
                                 sent.clear();
                                 ordered.forEach(each -> sent.add(each.change().get()));

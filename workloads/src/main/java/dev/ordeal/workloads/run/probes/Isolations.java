@@ -87,7 +87,7 @@ final class Isolations {
             ProbeStrikes strikes) {
         RunSpec spec = scenario.spec();
         this.strikes = strikes;
-        this.plan = new HardestCasePlan(scenario, planner);
+        this.plan = planner.planHardestCases();
         this.absences = new Absences(spec.services().nodes(), spec.faults());
         // The keys of a store that needs --fixed-keys may expire if they are left alone.
         boolean hasFixedKeys =

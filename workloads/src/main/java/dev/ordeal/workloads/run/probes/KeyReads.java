@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
 
-/// Asks one node for all keys that a run has changed, or for a sample if they are very many.
+/// Asks one node for keys that a run has changed, or for a sample of them if they are very many.
 final class KeyReads {
     static final int MAX_KEYS = 1_000;
     private static final int LATEST_KEYS = 2 * ProbePlan.CATCH_UP_WRITES;
@@ -39,16 +39,17 @@ final class KeyReads {
 
     final int allKeys;
 
+    /// @param all in the order of their last changes
     /// @param planReads plans the operations that show the state of a key
     KeyReads(
             ProbeCalls calls,
             LoadTime load,
+            List<String> all,
             Function<String, List<Operation>> planReads,
             long seed) {
         this.calls = calls;
         this.load = load;
         this.planReads = planReads;
-        List<String> all = calls.listChangedKeys();
         this.unread = new ArrayDeque<>(select(all, seed));
         this.selectedKeys = unread.size();
         this.allKeys = all.size();

@@ -3,6 +3,7 @@ package dev.ordeal.workloads.run.probes;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.workloads.plan.HardestCasePlan;
 import dev.ordeal.workloads.run.clients.RecoveryWait;
 import dev.ordeal.workloads.run.control.LoadTime;
 import java.util.HashSet;
@@ -21,13 +22,9 @@ import java.util.concurrent.CompletableFuture;
 final class LongIsolations {
     private static final long SECOND = 1_000_000_000L;
     private static final long FURTHER_ROUND_NANOS = 8 * SECOND;
-    private static final long LAST_ROUND_NANOS = 60 * SECOND;
 
     /// The system calls of all programs that one long isolation may take. Unlike CPU time, their number is the same in each run.
     private static final long MAX_SYSTEM_CALLS = 60_000;
-
-    /// The leader alone, the leader with followers, and a follower; or three nodes, if the leader is unknown.
-    private static final int MAX_ROLES = 3;
 
     private final Cluster cluster;
     private final RecoveryWait recovery;
@@ -42,7 +39,9 @@ final class LongIsolations {
 
     /// Whether the next cut of nodes with this role is to be a long one.
     boolean isDue(String role) {
-        return areAllowed && testedRoles.size() < MAX_ROLES && !testedRoles.contains(role);
+        return areAllowed
+                && testedRoles.size() < HardestCasePlan.MAX_LONG_ISOLATIONS
+                && !testedRoles.contains(role);
     }
 
     /// Sends the remaining rounds of a probe, under a light load. Completes with whether all their requests were sent.
@@ -51,7 +50,7 @@ final class LongIsolations {
     CompletableFuture<Boolean> run(
             String role, IsolationProbe probe, long inForceNanos, LoadTime time) {
         long callLimit = cluster.systemCalls() + MAX_SYSTEM_CALLS;
-        long lastNanos = inForceNanos + LAST_ROUND_NANOS;
+        long lastNanos = inForceNanos + HardestCasePlan.LONG_ISOLATION_NANOS;
         // After a slow failover, the late round has come later than the further one would.
         long furtherNanos =
                 inForceNanos + Math.max(FURTHER_ROUND_NANOS, 2 * (time.nanos() - inForceNanos));

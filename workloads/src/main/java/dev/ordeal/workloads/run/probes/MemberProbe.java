@@ -271,7 +271,8 @@ final class MemberProbe {
 
         private CompletableFuture<Void> compactLogs(NodeId writer, List<NodeId> present) {
             hasFilledLogs = true;
-            return spare.fillLog(writer, load)
+            return new LogFiller(load, () -> spare.changeAt(writer))
+                    .fill()
                     .thenCompose(filled -> strikes.runCompactions(present));
         }
 

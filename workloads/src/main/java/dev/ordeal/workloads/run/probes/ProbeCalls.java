@@ -202,6 +202,17 @@ final class ProbeCalls {
         return done;
     }
 
+    /// Returns a limit for [#tryNodes] that allows three attempts at each node.
+    LongPredicate limitAttempts(LoadTime load) {
+        return limitAttempts(3 * cluster.clientNodes().size(), load);
+    }
+
+    /// Returns a limit for [#tryNodes] that allows so many attempts in all.
+    static LongPredicate limitAttempts(int attempts, LoadTime load) {
+        int[] remaining = {attempts};
+        return now -> remaining[0]-- == 0 || load.isOver();
+    }
+
     /// Makes an attempt at one node after the other, until one succeeds or the time is over. Completes with whether one did.
     CompletableFuture<Boolean> tryNodes(
             LongPredicate isOver, Function<NodeId, CompletableFuture<Boolean>> attempt) {

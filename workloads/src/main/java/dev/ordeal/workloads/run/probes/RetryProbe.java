@@ -68,8 +68,8 @@ final class RetryProbe {
             return completedFuture(null);
         }
         return sendFurtherOverlaps()
-                .thenCompose(
-                        done -> sendRound(calls.nodes(), limitAttempts(), /* overlaps= */ true))
+                .thenCompose(done ->
+                        sendRound(calls.nodes(), calls.limitAttempts(load), /* overlaps= */ true))
                 .thenCompose(sent ->
                         sent.map(this::repeatAtTwoNodes).orElseGet(() -> completedFuture(null)));
     }
@@ -77,17 +77,12 @@ final class RetryProbe {
     /// Sends a round only for its overlapping copies, because those of one round may all arrive too late. It needs fresh keys.
     private CompletableFuture<?> sendFurtherOverlaps() {
         return calls.keys.hasFreshProbeKeys()
-                ? sendRound(calls.nodes(), limitAttempts(), /* overlaps= */ true)
+                ? sendRound(calls.nodes(), calls.limitAttempts(load), /* overlaps= */ true)
                 : completedFuture(null);
     }
 
-    private LongPredicate limitAttempts() {
-        int[] attempts = {3 * calls.nodes().size()};
-        return now -> attempts[0]-- == 0 || load.isOver();
-    }
-
     private CompletableFuture<Void> repeatAtTwoNodes(RetryRound round) {
-        return calls.tryNodes(limitAttempts(), round::repeatAt)
+        return calls.tryNodes(calls.limitAttempts(load), round::repeatAt)
                 .thenCompose(isServed -> {
                     recordIf(isServed, Mistake.REPEAT_APPLIED, round);
                     List<NodeId> nodes = calls.nodes();
@@ -162,7 +157,7 @@ final class RetryProbe {
     /// Sends requests to these nodes while another one is away. Call it before they compact their logs.
     CompletableFuture<Void> sendDuringAbsence(List<NodeId> others) {
         return probesStrikes()
-                ? sendRound(others, limitAttempts(), /* overlaps= */ false)
+                ? sendRound(others, calls.limitAttempts(load), /* overlaps= */ false)
                         .thenAccept(sent -> missed = sent.orElse(null))
                 : completedFuture(null);
     }
@@ -173,7 +168,7 @@ final class RetryProbe {
         if (round == null) {
             return completedFuture(null);
         }
-        return tryAmong(List.of(node), limitAttempts(), round::repeatAt)
+        return tryAmong(List.of(node), calls.limitAttempts(load), round::repeatAt)
                 .thenCompose(isServed ->
                         isServed ? calls.findLeader() : completedFuture(Optional.empty()))
                 .thenAccept(leader -> {
@@ -211,7 +206,7 @@ final class RetryProbe {
         @Override
         public CompletableFuture<Void> runBeforeStrike() {
             CompletableFuture<Void> sent =
-                    sendRound(calls.nodes(), limitAttempts(), /* overlaps= */ false)
+                    sendRound(calls.nodes(), calls.limitAttempts(load), /* overlaps= */ false)
                             .thenAccept(acknowledged -> round = acknowledged.orElse(null))
                             .thenCompose(done -> calls.findLeader())
                             .thenAccept(leader -> formerLeader = leader);

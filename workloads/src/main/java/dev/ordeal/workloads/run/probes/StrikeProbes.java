@@ -10,7 +10,6 @@ import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Disruptions;
 import dev.ordeal.workloads.plan.Extension;
-import dev.ordeal.workloads.plan.HardestCasePlan;
 import dev.ordeal.workloads.plan.ProbePlan;
 import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -78,7 +77,7 @@ final class StrikeProbes implements StrikeProber {
                         scenario, planner, cluster, recorder, calls, recovery, load, strikes);
         this.crashes =
                 new Crashes(
-                        new HardestCasePlan(scenario, planner),
+                        planner.planHardestCases(),
                         cluster,
                         recorder,
                         calls,

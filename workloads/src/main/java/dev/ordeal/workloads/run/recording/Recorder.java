@@ -37,6 +37,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.recording.DraftHistory.Part;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -86,6 +87,7 @@ public final class Recorder {
     private @Nullable NodeId lastStruckLeader;
     private boolean wasDisturbed;
     private boolean recordsOperations = true;
+    private final Set<String> possiblyDeletedKeys = new LinkedHashSet<>();
     private RunPhase phase = RunPhase.START;
     private long lastNanos = Long.MIN_VALUE;
 
@@ -301,12 +303,22 @@ public final class Recorder {
         long now = answeredNanos == NOW ? now() : nextTime(answeredNanos);
         log(operation, completion(now, process, operation.f(), operation.key(), result));
         failures.note(operation.f(), result.completion(), now, hasHinderingFault());
+        if (operation.f().equals(Operation.DELETE)
+                && result.completion() instanceof Completion.Unknown
+                && recordsOperations) {
+            Optional.ofNullable(operation.key()).ifPresent(possiblyDeletedKeys::add);
+        }
         if (outline != null && recordsOperations) {
             boolean isOk = result.completion() instanceof Completion.Ok;
             outline.addCompletion(
                     process,
                     completion(now, process, operation.f(), operation.key(), isOk ? DONE : result));
         }
+    }
+
+    /// Lists the keys on which the history has a delete of unknown outcome.
+    public List<String> listPossiblyDeletedKeys() {
+        return List.copyOf(possiblyDeletedKeys);
     }
 
     private static Consumer<HistoryLog> completion(
