@@ -6,7 +6,8 @@ links: proxy
 leader: "http://{ip}:{client}/leader"
 members:
   {list: [list], add: [add], remove: {http: "POST /remove?id={id}", ok: [200]}, transfer: [transfer], learners: [learners],
-   promote: [promote], demote: [demote], rejoins_with_data: false, changes_by_itself: true}
+   promote: [promote], demote: [demote], rejoins_with_data: false, changes_by_itself: true, permanent_learners: [n3]}
+never_elected: [n2]
 docker: {packages: [nodejs]}
 ssh: {upload: [server.js], install: [npm, ci]}
 client: [client]

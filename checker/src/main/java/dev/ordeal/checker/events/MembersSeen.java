@@ -65,7 +65,8 @@ public record MembersSeen(
         return Optional.empty();
     }
 
-    private static List<String> readNames(@Nullable Object stored) {
+    /// Reads a stored list of nodes; empty if there is none.
+    public static List<String> readNames(@Nullable Object stored) {
         return stored instanceof List<?> names
                 ? names.stream().map(String::valueOf).toList()
                 : List.of();

@@ -66,7 +66,10 @@ final class ServiceDuringFaults {
         }
         for (ServiceStretch stretch : ServiceStretch.listAll(history, promise)) {
             if (stretch.lengthNanos() > limitNanos) {
-                findStall(stretch, goal).ifPresent(stall -> judge(stall, promise));
+                findStall(stretch, goal)
+                        .filter(stall ->
+                                stretch.quorum().canAlwaysElect(promise) || !stall.hadNoLeader())
+                        .ifPresent(stall -> judge(stall, promise));
             }
         }
     }

@@ -74,13 +74,21 @@ public record HealthyQuorum(
         // A node whose role is in doubt is not counted on, but against the members if it is away.
         int absentVoters =
                 voters.list(node -> mayVote(node, voters) && !connected.contains(node)).size();
-        boolean needsMoreThanMajority = promise.quorum() > promise.nodes().size() / 2 + 1;
+        boolean needsMoreThanMajority = promise.quorum() > promise.countVoters() / 2 + 1;
         boolean isPromised =
                 members.size() > absentVoters
                         && (!needsMoreThanMajority || members.size() >= promise.quorum());
         return isPromised
                 ? Optional.of(new HealthyQuorum(members, reachable, others))
                 : Optional.empty();
+    }
+
+    /// Whether the members can elect a leader whichever of them have the newest log. One that is never elected may have it alone, and
+    /// then refuse its vote to all others.
+    public boolean canAlwaysElect(ServicePromise promise) {
+        long electable =
+                members.stream().filter(node -> !promise.neverElected().contains(node)).count();
+        return electable == members.size() || 2 * electable > promise.countVoters();
     }
 
     /// Whether a node that was removed from the members runs beside them.

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /// How many nodes a cluster needs to serve. The runner and the judge derive the hardest cuts and crashes from it.
 ///
+/// @param nodes the number of voters
 /// @param lostNodes how many of the nodes are gone for good
 /// @param size a majority, unless the system has declared that it needs more
 /// @param isPromised whether the system has declared that so many nodes serve
@@ -16,7 +17,11 @@ public record Quorum(int nodes, int lostNodes, int size, boolean isPromised) {
     public static Quorum of(int nodes, int lostNodes, @Nullable ServicePromise promise) {
         return promise == null
                 ? new Quorum(nodes, lostNodes, nodes / 2 + 1, false)
-                : new Quorum(nodes, lostNodes, promise.quorum(), promise.isDeclared());
+                : new Quorum(
+                        nodes - promise.learners().size(),
+                        lostNodes,
+                        promise.quorum(),
+                        promise.isDeclared());
     }
 
     /// Whether the other nodes are a quorum while so many are away.

@@ -51,8 +51,7 @@ public enum ServiceCase {
     public static Optional<Hit> classify(
             ServicePromise promise, StrikeEffects effects, List<String> hit, List<Direction> cut) {
         Disturbance disturbance = Disturbance.of(effects, hit, cut, promise.nodes());
-        return HealthyQuorum.find(
-                        promise, new Voters(promise.nodes(), List.of()), List.of(disturbance))
+        return HealthyQuorum.find(promise, new Voters(promise, List.of()), List.of(disturbance))
                 .flatMap(quorum -> classify(quorum, disturbance.links(), promise.nodes()));
     }
 

@@ -1,5 +1,6 @@
 package dev.ordeal.checker.reach;
 
+import dev.ordeal.checker.events.MembersSeen;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -7,37 +8,52 @@ import org.jspecify.annotations.Nullable;
 
 /// The part of a [Goal] that says when the system must serve although some of its nodes are away.
 ///
-/// @param nodes all nodes of the cluster; each of them votes and takes clients
-/// @param quorum how many of them must be healthy and connected; at least a majority
+/// @param nodes all nodes of the cluster; each of them takes clients
+/// @param quorum how many voters must be healthy and connected; at least a majority
 /// @param coversPartialPartitions whether it also holds if another node reaches only some of the quorum, or only in one direction
 /// @param coversRemovedNodes whether it also holds beside a node that was removed from the members and keeps running
 /// @param isDeclared false if it holds only in a run in which [the leader has changed][Failovers]
 /// @param hasDirectClients whether a client is known to talk to its own node only, so that silence cannot come from a client library
+/// @param learners those of the nodes that never vote
+/// @param neverElected those that vote, but never lead
 public record ServicePromise(
         List<String> nodes,
         int quorum,
         boolean coversPartialPartitions,
         boolean coversRemovedNodes,
         boolean isDeclared,
-        boolean hasDirectClients) {
+        boolean hasDirectClients,
+        List<String> learners,
+        List<String> neverElected) {
     public ServicePromise {
         nodes = List.copyOf(nodes);
+        learners = List.copyOf(learners);
+        neverElected = List.copyOf(neverElected);
+    }
+
+    public int countVoters() {
+        return nodes.size() - learners.size();
     }
 
     /// Whether the other nodes are a quorum while one is away.
     public boolean canSpareNode() {
-        return quorum < nodes.size();
+        return quorum < countVoters();
     }
 
     Map<String, Object> toFields() {
-        return new TreeMap<>(
-                Map.of(
-                        "nodes", nodes,
-                        "quorum", quorum,
-                        "coversPartialPartitions", coversPartialPartitions,
-                        "coversRemovedNodes", coversRemovedNodes,
-                        "isDeclared", isDeclared,
-                        "hasDirectClients", hasDirectClients));
+        Map<String, Object> fields =
+                new TreeMap<>(
+                        Map.of(
+                                "nodes", nodes,
+                                "quorum", quorum,
+                                "coversPartialPartitions", coversPartialPartitions,
+                                "coversRemovedNodes", coversRemovedNodes,
+                                "isDeclared", isDeclared,
+                                "hasDirectClients", hasDirectClients));
+        if (!learners.isEmpty() || !neverElected.isEmpty()) {
+            fields.putAll(Map.of("learners", learners, "neverElected", neverElected));
+        }
+        return fields;
     }
 
     /// Reads what [#toFields] has made; null if the goal has no such part.
@@ -48,11 +64,13 @@ public record ServicePromise(
             return null;
         }
         return new ServicePromise(
-                nodes.stream().map(String::valueOf).toList(),
+                MembersSeen.readNames(nodes),
                 quorum.intValue(),
                 Boolean.TRUE.equals(fields.get("coversPartialPartitions")),
                 Boolean.TRUE.equals(fields.get("coversRemovedNodes")),
                 Boolean.TRUE.equals(fields.get("isDeclared")),
-                Boolean.TRUE.equals(fields.get("hasDirectClients")));
+                Boolean.TRUE.equals(fields.get("hasDirectClients")),
+                MembersSeen.readNames(fields.get("learners")),
+                MembersSeen.readNames(fields.get("neverElected")));
     }
 }

@@ -1,6 +1,7 @@
 package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
@@ -9,7 +10,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.stream.IntStream;
 
-/// A part of the load in which a system has promised to serve. No [Disturbance] begins or ends in it, and the [Voters] stay the same.
+/// A part of the load, or of the exam after it, in which a system has promised to serve. No [Disturbance] begins or ends in it, and the [Voters] stay the same.
 ///
 /// @param quorum the nodes that must serve
 public record ServiceStretch(long fromNanos, long toNanos, HealthyQuorum quorum) {
@@ -23,8 +24,8 @@ public record ServiceStretch(long fromNanos, long toNanos, HealthyQuorum quorum)
                 && !Failovers.wereSeenBefore(disturbances.firstLastingFaultNanos, history)) {
             return List.of();
         }
-        Voters voters = new Voters(promise.nodes(), history.nemesis());
-        long endNanos = Math.min(history.enteredNanos(RunPhase.HEAL), history.endNanos());
+        Voters voters = new Voters(promise, history.nemesis());
+        long endNanos = Math.min(findEndOfFaults(history), history.endNanos());
         long beginNanos = Math.min(history.enteredNanos(RunPhase.LOAD), endNanos);
         NavigableSet<Long> changes = disturbances.listChanges();
         changes.addAll(voters.listChanges());
@@ -44,6 +45,16 @@ public record ServiceStretch(long fromNanos, long toNanos, HealthyQuorum quorum)
                             stretches.add(new ServiceStretch(fromNanos, toNanos, quorum)));
         }
         return List.copyOf(stretches);
+    }
+
+    /// Finds the end of the load or, if a probe has injected faults after that, the beginning of the final reads.
+    private static long findEndOfFaults(History history) {
+        long healNanos = history.enteredNanos(RunPhase.HEAL);
+        boolean hasExam =
+                history.nemesis(FaultInjected.class)
+                        .anyMatch(struck ->
+                                struck.fault().isForProbe() && struck.timeNanos() > healNanos);
+        return hasExam ? history.enteredNanos(RunPhase.FINAL) : healNanos;
     }
 
     private static boolean hasAcknowledgedWrite(History history, long fromNanos, long toNanos) {

@@ -31,9 +31,11 @@ final class Voters {
     /// The changes that have not been applied yet, by their times.
     private final NavigableMap<Long, List<Runnable>> changes = new TreeMap<>();
 
-    /// @param nodes the voters at the beginning
-    Voters(List<String> nodes, List<NemesisEvent> events) {
-        nodes.forEach(node -> listed.put(node, Role.VOTER));
+    /// @param promise gives the roles at the beginning
+    Voters(ServicePromise promise, List<NemesisEvent> events) {
+        promise.nodes().forEach(node -> listed.put(node, Role.VOTER));
+        promise.learners().forEach(node -> listed.put(node, Role.LEARNER));
+        wanted.putAll(listed);
         Map<String, Role> latest = new TreeMap<>(listed);
         for (NemesisEvent event : events) {
             MemberRequest.of(event)

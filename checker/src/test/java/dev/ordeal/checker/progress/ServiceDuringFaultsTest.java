@@ -38,7 +38,7 @@ final class ServiceDuringFaultsTest {
 
     private final List<NemesisEvent> events = new ArrayList<>();
     private @Nullable ServicePromise promise =
-            new ServicePromise(NODES, 2, false, false, true, true);
+            new ServicePromise(NODES, 2, false, false, true, true, List.of(), List.of());
     private List<String> asked = NODES;
     private boolean timesOut;
 
@@ -75,7 +75,7 @@ final class ServiceDuringFaultsTest {
     @Test
     void aLargerQuorumMayNeedTheNodeThatIsAway() {
         killFollower();
-        promise = new ServicePromise(NODES, 3, false, false, true, true);
+        promise = new ServicePromise(NODES, 3, false, false, true, true, List.of(), List.of());
 
         assertThat(judge()).isInstanceOf(Verdict.Valid.class);
     }
@@ -83,7 +83,7 @@ final class ServiceDuringFaultsTest {
     @Test
     void anUndeclaredPromiseHoldsOnceTheLeaderHasChanged() {
         killFollower();
-        promise = new ServicePromise(NODES, 2, false, false, false, true);
+        promise = new ServicePromise(NODES, 2, false, false, false, true, List.of(), List.of());
         assertThat(judge()).isInstanceOf(Verdict.Valid.class);
 
         events.add(new NemesisEvent.LeaderSeen(150 * SECOND, "n2", 2));
@@ -98,7 +98,7 @@ final class ServiceDuringFaultsTest {
         strike("partition", "bridge", 19, 120, List.of(), BRIDGE);
         assertThat(judge()).isInstanceOf(Verdict.Valid.class);
 
-        promise = new ServicePromise(NODES, 2, true, false, true, true);
+        promise = new ServicePromise(NODES, 2, true, false, true, true, List.of(), List.of());
         assertThat(judge().sentence()).contains("n1 and n2 were up", "n3 was partly cut off");
     }
 
@@ -107,7 +107,7 @@ final class ServiceDuringFaultsTest {
         changeRole(10, Role.REMOVED, "n3");
         assertThat(judge()).isInstanceOf(Verdict.Valid.class);
 
-        promise = new ServicePromise(NODES, 2, false, true, true, true);
+        promise = new ServicePromise(NODES, 2, false, true, true, true, List.of(), List.of());
         assertThat(judge().sentence()).contains("n3 was removed and running");
     }
 
@@ -163,7 +163,7 @@ final class ServiceDuringFaultsTest {
     @Test
     void aTransferIsNoSignOfAFailover() {
         killFollower();
-        promise = new ServicePromise(NODES, 2, false, false, false, true);
+        promise = new ServicePromise(NODES, 2, false, false, false, true, List.of(), List.of());
         events.add(new MemberRequest(149 * SECOND, "n2", Role.LEADER).toEvent());
         events.add(new NemesisEvent.LeaderSeen(150 * SECOND, "n2", 2));
 
@@ -227,7 +227,7 @@ final class ServiceDuringFaultsTest {
     void silenceBehindAClientLibraryIsUndecidedUnlessNobodyLeads() {
         killFollower();
         timesOut = true;
-        promise = new ServicePromise(NODES, 2, false, false, true, false);
+        promise = new ServicePromise(NODES, 2, false, false, true, false, List.of(), List.of());
         assertThat(judge()).isInstanceOf(Verdict.Undecided.class);
 
         events.add(new NemesisEvent.LeaderSeen(21 * SECOND, null, 1));

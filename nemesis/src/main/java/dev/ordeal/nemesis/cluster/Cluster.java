@@ -13,6 +13,7 @@ import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Moment;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.system.ClientSessions;
+import dev.ordeal.nemesis.system.NodeRoles;
 import dev.ordeal.nemesis.system.NodeStatus;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,6 +38,11 @@ public interface Cluster extends AutoCloseable {
     /// The nodes from which faults choose: all but the one-shot services that have completed.
     default List<NodeId> targets() {
         return nodes();
+    }
+
+    /// Which nodes never vote, or never lead.
+    default NodeRoles roles() {
+        return NodeRoles.EQUAL;
     }
 
     /// Present once a project that is set up for Antithesis has started.
@@ -186,6 +192,19 @@ public interface Cluster extends AutoCloseable {
     default CompletableFuture<Void> awaitStableStart() {
         return CompletableFuture.completedFuture(null);
     }
+
+    /// Makes sure that the [permanent learners][#roles] do not vote. Call it when the cluster has given its first answers.
+    default CompletableFuture<Void> establishLearners() {
+        return CompletableFuture.completedFuture(null);
+    }
+
+    /// Lets a removed node return as soon as its own strike ends. Otherwise it waits for the other changes of the members and, if it
+    /// must be wiped, until no fault is in force.
+    default void allowJoinsDuringFaults() {}
+
+    /// Is told that a node has just acknowledged a change that needs a majority, and when that was sent. That shows when a removed node
+    /// may be wiped.
+    default void noteWrite(NodeId node, long sentNanos) {}
 
     /// Is told that the nodes have started and answered, and that the load begins.
     default void beginLoad() {}

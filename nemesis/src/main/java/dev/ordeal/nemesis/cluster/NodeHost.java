@@ -92,6 +92,9 @@ public interface NodeHost extends Shells, AutoCloseable {
         throw new IOException("this cluster cannot wipe " + node);
     }
 
+    /// Counts a wipe in the [placements][Placement#wipes] of all nodes.
+    default void noteWiped(NodeId node) {}
+
     /// Gives the node's next starts another launch than that of its system; null: that of its system again.
     default void overrideLaunch(NodeId node, @Nullable Function<Placement, Launch> launch) {
         if (launch != null) {

@@ -33,6 +33,7 @@ import dev.ordeal.nemesis.simulated.SimulatedClient;
 import dev.ordeal.nemesis.simulated.SimulatedSystem;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Membership.Change;
+import dev.ordeal.nemesis.system.NodeRoles;
 import dev.ordeal.nemesis.system.NodeStatus;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -320,6 +321,11 @@ public final class SimulatedCluster implements Cluster {
         }
 
         @Override
+        public NodeRoles roles() {
+            return SimulatedCluster.this.roles();
+        }
+
+        @Override
         public Collection<NodeId> expected() {
             Set<NodeId> lost = lost();
             return ids.stream().filter(node -> !lost.contains(node)).toList();
@@ -353,6 +359,11 @@ public final class SimulatedCluster implements Cluster {
         public void replace(NodeId node) {
             node(node).replace();
         }
+    }
+
+    @Override
+    public NodeRoles roles() {
+        return NodeRoles.of(system, ids);
     }
 
     @Override
@@ -464,7 +475,8 @@ public final class SimulatedCluster implements Cluster {
             long atRisk = nodes.values().stream().filter(Machine::atRisk).count();
             boolean mayBeLost =
                     node(victim).atRisk()
-                            || (atRisk < (ids.size() - 1) / 2 && !administrator.hasAskedToRemove());
+                            || (atRisk < (roles().selectVoters(ids).size() - 1) / 2
+                                    && !administrator.hasAskedToRemove());
             if (mayBeLost && node(victim).life() == Life.DEAD) {
                 node(victim).flip();
             }

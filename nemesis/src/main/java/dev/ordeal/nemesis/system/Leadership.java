@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.system;
 
+import dev.ordeal.nemesis.NodeId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,12 @@ public interface Leadership {
     /// The lines that a node logs when it becomes the leader. If there are any, the cluster finds the leader in the
     /// logs, and never calls [#status]. The term is the group `term` or the only group, if the pattern has one.
     default List<Pattern> leaderLines() {
+        return List.of();
+    }
+
+    /// The nodes that vote, but never become the leader, such as those with the priority 0. Ordeal never tries to make one lead, and
+    /// expects no election among voters that are a majority only with them.
+    default List<NodeId> neverElected() {
         return List.of();
     }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.nemesis.system;
 import dev.ordeal.nemesis.NodeId;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -15,6 +16,23 @@ public interface Membership extends Leadership {
     /// Asks a node to turn a voter into a learner, and returns whether the node confirms it. [Change.Add] must promote a learner.
     default boolean demote(Placement by, NodeId voter, Duration timeout) throws Exception {
         return false;
+    }
+
+    /// Whether a new member can be a learner for any time: [#addLearner] adds it, and only a [Change.Add] promotes it. Without a way to
+    /// [demote][#demote] a voter, Ordeal then makes a learner by removing a node and adding it again.
+    default boolean addsLearners() {
+        return false;
+    }
+
+    /// Asks a node to add a member that does not vote, and returns whether the node confirms it. It must not promote a learner.
+    default boolean addLearner(Placement by, Change.Add addition, Duration timeout)
+            throws Exception {
+        return false;
+    }
+
+    /// The nodes that are learners throughout a run. One that starts as a voter is made a learner before the load.
+    default List<NodeId> permanentLearners() {
+        return List.of();
     }
 
     /// Adds the voters and learners to the status of a leader. Only a system whose [#status] leaves them out needs to override it.
@@ -50,7 +68,8 @@ public interface Membership extends Leadership {
                                 node.directory(),
                                 node.routes(),
                                 node.container(),
-                                node.firstStart()));
+                                node.firstStart(),
+                                node.wipes()));
     }
 
     /// Why leadership cannot be transferred; empty if it can.

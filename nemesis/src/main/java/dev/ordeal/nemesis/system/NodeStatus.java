@@ -56,6 +56,11 @@ public record NodeStatus(
                 storms);
     }
 
+    /// Whether a node is among the voters or the learners.
+    public boolean lists(NodeId member) {
+        return voters.contains(member) || learners.contains(member);
+    }
+
     public boolean leads() {
         return role.equals("leader");
     }

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// by the addresses
 /// @param container whether the node runs in a container of the system's [image][ContainerImage]
 /// @param firstStart whether the node never ran before
+/// @param wipes how often each node has been wiped in this run; it lacks the nodes that never were
 public record Placement(
         NodeId id,
         SortedSet<NodeId> members,
@@ -31,11 +32,31 @@ public record Placement(
         Path directory,
         @Nullable Path routes,
         boolean container,
-        boolean firstStart) {
+        boolean firstStart,
+        Map<NodeId, Integer> wipes) {
     public Placement {
         members = Collections.unmodifiableSortedSet(new TreeSet<>(members));
         addresses = Collections.unmodifiableSortedMap(new TreeMap<>(addresses));
         listen = Collections.unmodifiableSortedMap(new TreeMap<>(listen));
+        wipes = Map.copyOf(wipes);
+    }
+
+    /// Creates a placement in a cluster in which no node has been wiped.
+    public Placement(
+            NodeId id,
+            SortedSet<NodeId> members,
+            SortedMap<NodeId, SortedMap<String, Address>> addresses,
+            SortedMap<String, Address> listen,
+            Path directory,
+            @Nullable Path routes,
+            boolean container,
+            boolean firstStart) {
+        this(id, members, addresses, listen, directory, routes, container, firstStart, Map.of());
+    }
+
+    /// Returns how often a node has been wiped. With its name, that gives a new identity to a node that returns without its data.
+    public int countWipes(NodeId node) {
+        return wipes.getOrDefault(node, 0);
     }
 
     /// The node's folder for what must survive a restart.

@@ -23,7 +23,7 @@ import java.util.List;
 /// | 9 | requested faults |
 /// | 10 | probes |
 /// | 11 | no rules that imitate an earlier runner |
-/// | 12 | optional strikes, and assertions of JVM nodes; the probes of retries and members |
+/// | 12 | optional strikes, and assertions of JVM nodes; the probes of retries and members; nodes join during faults |
 public final class PlanMigration {
     /// The oldest version that can be converted.
     public static final int MIN_VERSION = 2;
@@ -65,6 +65,17 @@ public final class PlanMigration {
                 rules.remove(REMOVED_RULES);
             }
         }
+        if (version < 12 && changesMembers(plan)) {
+            plan.putIfAbsent("rules", plan.objectNode());
+            if (plan.path("rules") instanceof ObjectNode rules) {
+                rules.put("joinsDuringFaults", false);
+            }
+        }
+    }
+
+    private static boolean changesMembers(ObjectNode plan) {
+        return plan.findValuesAsText("fault").stream()
+                .anyMatch(fault -> fault.startsWith("membership"));
     }
 
     private static void renameFieldsOfOperations(ObjectNode plan) {

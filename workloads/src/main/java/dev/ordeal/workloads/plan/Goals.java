@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.simulated.SimulatedSystems;
 import dev.ordeal.nemesis.system.Availability;
+import dev.ordeal.nemesis.system.NodeRoles;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.ArrayList;
@@ -101,16 +102,31 @@ public final class Goals {
                 KnownSystems.named(spec.system())
                         .flatMap(system -> system.availability(nodes.size()));
         Availability availability = declared.orElse(Availability.MAJORITY);
+        NodeRoles roles = findRoles(spec);
+        int voters = roles.selectVoters(nodes).size();
         return Optional.of(
                         new ServicePromise(
-                                nodes.stream().map(NodeId::name).toList(),
-                                Math.max(availability.quorum(), nodes.size() / 2 + 1),
+                                listNames(nodes),
+                                Math.max(availability.quorum(), voters / 2 + 1),
                                 availability.coversPartialPartitions(),
                                 availability.coversRemovedNodes(),
                                 declared.isPresent(),
                                 /* hasDirectClients= */ SimulatedSystems.named(spec.system())
-                                        .isPresent()))
-                .filter(promise -> promise.quorum() <= nodes.size());
+                                        .isPresent(),
+                                listNames(roles.learners()),
+                                listNames(roles.neverElected())))
+                .filter(promise -> promise.quorum() <= voters);
+    }
+
+    /// Finds the nodes of a run that never vote, or never lead.
+    public static NodeRoles findRoles(RunSpec spec) {
+        return KnownSystems.named(spec.system())
+                .map(system -> NodeRoles.of(system, spec.services().nodes()))
+                .orElse(NodeRoles.EQUAL);
+    }
+
+    private static List<String> listNames(List<NodeId> nodes) {
+        return nodes.stream().map(NodeId::name).toList();
     }
 
     /// Whether the nodes are equals, all take clients, and are enough to spare one.

@@ -10,10 +10,15 @@ import java.time.LocalDate;
 /// @param retiresKeys whether the runner replaces the planned keys by fresh ones as they age
 /// @param valueBytes the length to which clients [pad][Padding] the values that they write; 0: they do not
 /// @param enablesAssertions whether the JVMs of the nodes get `-ea`
+/// @param joinsDuringFaults whether a removed node [returns while other faults are in force][dev.ordeal.nemesis.cluster.Cluster#allowJoinsDuringFaults]
 public record RunSettings(
-        LocalDate date, boolean retiresKeys, int valueBytes, boolean enablesAssertions) {
+        LocalDate date,
+        boolean retiresKeys,
+        int valueBytes,
+        boolean enablesAssertions,
+        boolean joinsDuringFaults) {
     static final RunSettings DEFAULT =
-            new RunSettings(LocalDate.parse(World.DEFAULT_DATE), false, 0, false);
+            new RunSettings(LocalDate.parse(World.DEFAULT_DATE), false, 0, false, true);
 
     public RunSettings {
         if (valueBytes != 0 && (valueBytes < Padding.MIN_BYTES || valueBytes > Padding.MAX_BYTES)) {
@@ -24,18 +29,18 @@ public record RunSettings(
     }
 
     RunSettings withDate(LocalDate day) {
-        return new RunSettings(day, retiresKeys, valueBytes, enablesAssertions);
+        return new RunSettings(day, retiresKeys, valueBytes, enablesAssertions, joinsDuringFaults);
     }
 
     RunSettings retiringKeys() {
-        return new RunSettings(date, true, valueBytes, enablesAssertions);
+        return new RunSettings(date, true, valueBytes, enablesAssertions, joinsDuringFaults);
     }
 
     RunSettings withValueBytes(int bytes) {
-        return new RunSettings(date, retiresKeys, bytes, enablesAssertions);
+        return new RunSettings(date, retiresKeys, bytes, enablesAssertions, joinsDuringFaults);
     }
 
     RunSettings enablingAssertions() {
-        return new RunSettings(date, retiresKeys, valueBytes, true);
+        return new RunSettings(date, retiresKeys, valueBytes, true, joinsDuringFaults);
     }
 }

@@ -51,6 +51,7 @@ final class KeyIndexTest {
                     entry("database", "../applications/checks-without-code.md#the-database"),
                     entry("docker", "nodes.md#services"),
                     entry("failover", "valid-rules.md#systems-without-a-failover"),
+                    entry("never_elected", "nodes.md#learners-and-nodes-that-never-lead"),
                     entry("faults", "your-faults.md your-faults.md#steps"),
                     entry(
                             "http",

@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.system.FaultDefinition;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import dev.ordeal.nemesis.system.LogInvariant;
 import dev.ordeal.nemesis.system.LogRules;
+import dev.ordeal.nemesis.system.NodeRoles;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.nemesis.system.TestedSystem.LinkRouting;
 import dev.ordeal.nemesis.system.TestedSystem.Port;
@@ -73,6 +74,7 @@ final class Description {
 
     final Promises promises;
     final FailoverKeys failoverKeys;
+    final NodeRoles roles;
     final RunKeys run;
     final List<ServiceReader.Chore> chores;
     final List<FaultDefinition> faults;
@@ -224,8 +226,33 @@ final class Description {
                                 .map(LogInvariant::pattern)
                                 .toList();
         failoverKeys = FailoverKeys.read(all, promises);
+        roles = readRoles();
         checkFormation();
         all.nothingElse();
+    }
+
+    private NodeRoles readRoles() {
+        NodeRoles read =
+                new NodeRoles(
+                        leaders != null && leaders.changeMembers()
+                                ? leaders.members().permanentLearners()
+                                : List.of(),
+                        all.nodeNames("never_elected"));
+        List<NodeId> known = NodeId.first(nodes);
+        String unknown = "%s names %s, but the nodes are " + known;
+        if (!known.containsAll(read.learners())) {
+            all.problem(
+                    "members", unknown.formatted("members.permanent_learners", read.learners()));
+        } else if (!known.containsAll(read.neverElected())) {
+            all.problem("never_elected", unknown.formatted("never_elected", read.neverElected()));
+        } else if (!read.neverElected().isEmpty() && !tellsLeader()) {
+            all.problem("never_elected", "never_elected needs leader, which says who leads");
+        } else if (nodes > 0 && known.stream().noneMatch(read::mayLead)) {
+            all.problem(
+                    all.has("never_elected") ? "never_elected" : "members",
+                    "permanent_learners and never_elected leave no node that can lead");
+        }
+        return read;
     }
 
     /// Returns the ports that placeholders in `client` may name: those of the first service that takes clients.

@@ -143,7 +143,8 @@ final class Formation {
                         node.directory(),
                         null,
                         false,
-                        false);
+                        false,
+                        node.wipes());
         return Template.command(arguments, node, ofContact);
     }
 

@@ -51,7 +51,8 @@ sealed interface FormationStep {
                 node.directory(),
                 node.routes(),
                 node.container(),
-                node.firstStart());
+                node.firstStart(),
+                node.wipes());
     }
 
     /// Runs on the machine of the node.

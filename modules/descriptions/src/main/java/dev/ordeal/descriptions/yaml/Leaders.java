@@ -219,6 +219,10 @@ final class Leaders {
         };
     }
 
+    boolean addLearner(Placement leader, Change.Add addition, Duration timeout) throws IOException {
+        return run(members().add(), leader, addition.node(), addition.address(), timeout);
+    }
+
     boolean demote(Placement leader, NodeId voter, Duration timeout) throws IOException {
         MembersSection.Learners learners = members().learners();
         return learners != null && run(learners.demote(), leader, voter, null, timeout);
@@ -259,6 +263,7 @@ final class Leaders {
         addresses.put(node, own);
         Path folder = leader.directory().resolveSibling(node.name());
         SortedSet<NodeId> members = leader.members();
-        return new Placement(node, members, addresses, fromHere, folder, null, false, false);
+        return new Placement(
+                node, members, addresses, fromHere, folder, null, false, false, leader.wipes());
     }
 }

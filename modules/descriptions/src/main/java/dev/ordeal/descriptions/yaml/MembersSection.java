@@ -1,5 +1,6 @@
 package dev.ordeal.descriptions.yaml;
 
+import dev.ordeal.nemesis.NodeId;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -24,8 +25,12 @@ record MembersSection(
     ///
     /// @param list asks the leader which members are learners
     /// @param promote null if `add` also gives a learner its vote
+    /// @param permanent the nodes that never vote
     record Learners(
-            Question list, @Nullable MemberOperation promote, @Nullable MemberOperation demote) {}
+            Question list,
+            @Nullable MemberOperation promote,
+            @Nullable MemberOperation demote,
+            List<NodeId> permanent) {}
 
     /// @param cannotWipe whether the nodes are attached, or those of a compose project, whose data Ordeal never deletes
     static MembersSection read(
@@ -55,11 +60,16 @@ record MembersSection(
                 MemberOperation.read(members, "promote", reader, commands).orElse(null);
         MemberOperation demote =
                 MemberOperation.read(members, "demote", reader, commands).orElse(null);
-        if (promote != null || demote != null) {
+        List<NodeId> permanent = members.nodeNames("permanent_learners");
+        if (promote != null || demote != null || !permanent.isEmpty()) {
             members.require("learners");
         }
         return reader.question(members, "learners")
-                .map(list -> new Learners(list, promote, demote))
+                .map(list -> new Learners(list, promote, demote, permanent))
                 .orElse(null);
+    }
+
+    List<NodeId> permanentLearners() {
+        return learners == null ? List.of() : learners.permanent;
     }
 }

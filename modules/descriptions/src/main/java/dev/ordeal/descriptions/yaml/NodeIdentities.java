@@ -54,7 +54,7 @@ final class NodeIdentities {
         return matching(
                 view,
                 node ->
-                        containsWord(text, node.name())
+                        containsName(text, node, view)
                                 || addresses(node, view)
                                         .anyMatch(
                                                 address -> containsWord(text, address.toString())));
@@ -116,9 +116,21 @@ final class NodeIdentities {
                         known.getOrDefault(node, Collections.emptySortedMap()).values().stream());
     }
 
-    /// Whether the word is there, and not only as a part of a longer one.
+    /// Whether a node's name is there, alone or in an identity that ends with the count of its wipes, such as `n2-1`.
+    private static boolean containsName(String text, NodeId node, Placement view) {
+        return containsWord(
+                text, node.name(), "(?:[-_.A-Za-z]+%s)?".formatted(view.countWipes(node)));
+    }
+
     private static boolean containsWord(String text, String word) {
-        String alone = "(?<![\\w.-])" + Pattern.quote(word) + "(?![\\w-]|\\.\\w)";
+        return containsWord(text, word, "");
+    }
+
+    /// Whether the word is there, and not only as a part of a longer one.
+    ///
+    /// @param suffix a regular expression for what belongs to the word, too
+    private static boolean containsWord(String text, String word, String suffix) {
+        String alone = "(?<![\\w.-])" + Pattern.quote(word) + suffix + "(?![\\w-]|\\.\\w)";
         return text.contains(word) && Pattern.compile(alone).matcher(text).find();
     }
 }

@@ -3,6 +3,7 @@ package dev.ordeal.descriptions.yaml;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.ordeal.checker.history.DurationText;
 import dev.ordeal.nemesis.Closest;
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.system.InvalidSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -164,6 +165,19 @@ public final class Section {
     /// Reads a list of texts, or a single one; empty if it is missing.
     List<String> oneOrMore(String key) {
         return isList(key) ? texts(key) : optionalText(key).stream().toList();
+    }
+
+    /// Reads the name of a numbered node, or a list of them.
+    List<NodeId> nodeNames(String key) {
+        List<String> names = oneOrMore(key);
+        if (!names.stream().allMatch(typed -> typed.matches("n[1-9]\\d?"))) {
+            problem(
+                    key,
+                    "%s must list names of nodes, such as [n3], not %s"
+                            .formatted(path(key), names));
+            return List.of();
+        }
+        return names.stream().map(NodeId::new).toList();
     }
 
     /// Reads the name of a constant, in small letters.

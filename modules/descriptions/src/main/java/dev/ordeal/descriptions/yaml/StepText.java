@@ -118,7 +118,8 @@ record StepText(String text, Path here, List<String> ports) {
                         .directory(),
                 null,
                 inside.container(),
-                false);
+                false,
+                inside.wipes());
     }
 
     /// Replaces the placeholders of steps, and leaves the others to the template.

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 /// | placeholder | stands for |
 /// |---|---|
 /// | `{id}`, `{n}` | the node's name, `n1`, and its number, `1` |
+/// | `{wipes}` | how often the node has been wiped in this run |
 /// | `{ip}`, `{PORT}` | the host on which the node listens, and the number of one of its ports |
 /// | `{listen:PORT}` | the address on which the node listens, `HOST:NUMBER` |
 /// | `{address:PORT}` | the node's address for the others, `HOST:NUMBER` |
@@ -32,7 +33,8 @@ final class Template {
     static final String JAVA = Path.of(System.getProperty("java.home"), "bin", "java").toString();
 
     /// Ports cannot be called like these.
-    static final List<String> SIMPLE = List.of("id", "n", "ip", "folder", "data", "here", "java");
+    static final List<String> SIMPLE =
+            List.of("id", "n", "wipes", "ip", "folder", "data", "here", "java");
 
     /// The placeholders that repeat a format for several nodes.
     static final List<String> LISTS = List.of("peers", "others", "each_peer", "each_other");
@@ -165,6 +167,7 @@ final class Template {
         return switch (words.length == 1 ? typed : words[0] + ":") {
             case "id" -> node.name();
             case "n" -> number(node, place);
+            case "wipes" -> Integer.toString(place.countWipes(node));
             case "ip" -> host(node, place);
             case "folder" -> place.directory().toString();
             case "data" -> place.data().toString();

@@ -227,6 +227,11 @@ class YamlSystem extends DescribedSystem
         return description.leaderLines;
     }
 
+    /// For [Leadership] too.
+    public List<NodeId> neverElected() {
+        return description.roles.neverElected();
+    }
+
     /// For [Membership], which systems have whose description has `members`.
     public boolean change(Placement by, Membership.Change change, Duration timeout)
             throws IOException {
@@ -247,12 +252,30 @@ class YamlSystem extends DescribedSystem
     public Optional<String> whyNoDemotion() {
         MembersSection.Learners learners = leaders().members().learners();
         return lacking(
-                learners != null && learners.demote() != null, "learners and demote under members");
+                learners != null && learners.demote() != null,
+                "learners, and demote or promote, under members");
     }
 
     /// For [Membership] too.
     public boolean demote(Placement by, NodeId voter, Duration timeout) throws IOException {
         return leaders().demote(by, voter, timeout);
+    }
+
+    /// For [Membership] too.
+    public boolean addsLearners() {
+        MembersSection.Learners learners = leaders().members().learners();
+        return learners != null && learners.promote() != null;
+    }
+
+    /// For [Membership] too.
+    public boolean addLearner(Placement by, Membership.Change.Add addition, Duration timeout)
+            throws IOException {
+        return leaders().addLearner(by, addition, timeout);
+    }
+
+    /// For [Membership] too.
+    public List<NodeId> permanentLearners() {
+        return description.roles.learners();
     }
 
     /// For [Membership] too.

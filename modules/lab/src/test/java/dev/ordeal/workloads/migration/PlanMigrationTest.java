@@ -69,6 +69,19 @@ final class PlanMigrationTest {
                 .withMessageContaining(name);
     }
 
+    @Test
+    void theRemovedNodesOfAnOlderPlanStillWaitUntilNoFaultIsInForce() throws IOException {
+        String strikes =
+                """
+                [{"id": 1, "atNanos": 0, "durationNanos": 1, "fault": "membership remove-one", "choice": 1, "course": null, "moment": null}]
+                """;
+        ObjectNode older = plan(11, "{}").set("strikes", JSON.readTree(strikes));
+        ObjectNode current = older.deepCopy().put("version", 12);
+
+        assertThat(PlanJson.read(older).rules().settings().joinsDuringFaults()).isFalse();
+        assertThat(PlanJson.read(current).rules().settings().joinsDuringFaults()).isTrue();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "2, 1741c1c/plan.json",

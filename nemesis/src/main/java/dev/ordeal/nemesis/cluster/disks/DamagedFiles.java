@@ -9,6 +9,7 @@ import dev.ordeal.nemesis.cluster.NodeHost;
 import dev.ordeal.nemesis.cluster.ProbeResult;
 import dev.ordeal.nemesis.fault.FileDamage;
 import dev.ordeal.nemesis.system.DataFiles;
+import dev.ordeal.nemesis.system.NodeRoles;
 import dev.ordeal.nemesis.system.Services;
 import java.io.IOException;
 import java.nio.file.FileSystems;
@@ -80,7 +81,8 @@ public final class DamagedFiles {
                         .filter(other -> !other.equals(node))
                         .filter(other -> isAtRisk(other) || alsoAtRisk.contains(other))
                         .toList();
-        if (2 * (others.size() + 1) >= replicas.size()) {
+        int voters = NodeRoles.of(spec.system(), replicas).selectVoters(replicas).size();
+        if (2 * (others.size() + 1) >= voters) {
             String names = others.stream().map(NodeId::name).collect(joining(", "));
             spare(
                     node,

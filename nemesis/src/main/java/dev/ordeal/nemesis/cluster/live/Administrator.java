@@ -13,6 +13,7 @@ import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.MembershipChange;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Membership.Change;
+import dev.ordeal.nemesis.system.NodeRoles;
 import dev.ordeal.nemesis.system.NodeStatus;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -61,7 +63,19 @@ public final class Administrator {
             throw new UnsupportedOperationException("voters cannot be demoted");
         }
 
+        /// Whether voters cannot be [demoted][#demote], so that a learner is made by a removal and [#addLearner].
+        default boolean demotesByRejoining() {
+            return false;
+        }
+
+        /// Asks a node to add a member that does not vote. The single response says whether it did.
+        default void addLearner(NodeId node, Change.Add addition, Consumer<Boolean> onAnswer) {
+            throw new UnsupportedOperationException("learners cannot be added");
+        }
+
         Address address(NodeId node);
+
+        NodeRoles roles();
 
         /// The nodes that must be members when no fault is in force: all except lost ones.
         Collection<NodeId> expected();
@@ -73,6 +87,14 @@ public final class Administrator {
         default boolean mayAdd(NodeId node) {
             return true;
         }
+
+        /// Finds the node that was asked to leave, cannot return with its data, and has not been wiped yet.
+        default Optional<NodeId> findAwaitingWipe() {
+            return Optional.empty();
+        }
+
+        /// Lets that node take its next step back to the members. See [Rejoin#advance].
+        default void advanceRejoin(NodeStatus leader, long askedNanos, Predicate<NodeId> mayWipe) {}
 
         /// The newest index that a node knows to be committed.
         default long committed() {
@@ -100,6 +122,9 @@ public final class Administrator {
 
     /// False while it only watches what the steps of other faults do.
     private boolean hasStruck;
+
+    /// See [dev.ordeal.nemesis.cluster.Cluster#allowJoinsDuringFaults].
+    boolean joinsDuringFaults;
 
     /// Those who wait for the answer to its next question.
     private final List<CompletableFuture<Optional<NodeStatus>>> listeners = new ArrayList<>();
@@ -233,19 +258,39 @@ public final class Administrator {
         return expectEffect ? isEffective(injection, leaders) : everybodyBelongs(leaders);
     }
 
-    /// Whether every node is a voter, except lost ones and those that an injection in force is about.
+    /// Whether every node is a voter, except lost ones, the system's own learners, and those that an injection in force is about.
     private boolean everybodyBelongs(List<NodeStatus> leaders) {
         return newestLeader(leaders)
                 .map(leader ->
                         Stream.concat(missing(leader).stream(), leader.learners().stream())
+                                .filter(node -> !isOwnLearner(node, leader))
                                 .allMatch(this::isHeldOut))
                 .orElse(false);
     }
 
-    private boolean isHeldOut(NodeId node) {
+    /// Whether a node is meant to be a learner without a fault, so that it is never promoted.
+    private boolean isOwnLearner(NodeId node, NodeStatus leader) {
+        return !cluster.roles().votes(node)
+                || (leader.learners().contains(node) && !log.hasAskedToChange(node));
+    }
+
+    /// Whether an injection in force keeps a node from voting.
+    boolean isHeldOut(NodeId node) {
+        return listChangesOf(node).findAny().isPresent();
+    }
+
+    /// Whether a node should be a member now, with or without a vote.
+    private boolean isWantedAsMember(NodeId node) {
+        return listChangesOf(node)
+                .allMatch(change ->
+                        change == MembershipChange.DEMOTE && cluster.demotesByRejoining());
+    }
+
+    private Stream<MembershipChange> listChangesOf(NodeId node) {
         return inForce.stream()
-                .anyMatch(injection ->
-                        injection.change().takesVotes() && injection.nodes().contains(node));
+                .filter(injection -> injection.nodes().contains(node))
+                .map(Injection.Reconfigured::change)
+                .filter(MembershipChange::takesVotes);
     }
 
     private boolean isRestored(List<NodeStatus> leaders) {
@@ -284,26 +329,55 @@ public final class Administrator {
                 cluster.leaders()
                         .thenAccept(leaders -> {
                             log.noteLeaders(leaders, beganNanos);
-                            act(leaders);
+                            act(leaders, beganNanos);
                             waiting.forEach(listed -> listed.complete(newestLeader(leaders)));
                         }));
     }
 
     /// It never stops, because the apparent leader may be deposed, and a later leader may still carry out an unanswered change.
-    private void act(List<NodeStatus> leaders) {
+    private void act(List<NodeStatus> leaders, long askedNanos) {
         asking = false;
         newestLeader(leaders).ifPresent(this::takeBack);
+        if (joinsDuringFaults) {
+            newestLeader(leaders).ifPresent(leader -> advanceRejoin(leader, askedNanos));
+        }
         if (replaced == null && !leaving) {
             inForce.forEach(injection -> insist(injection, leaders));
         }
-        if (inForce.isEmpty() && hasStruck) {
-            newestLeader(leaders)
-                    .ifPresent(leader -> missing(leader).forEach(node -> add(leader, node)));
+        if (hasStruck && (inForce.isEmpty() || joinsDuringFaults)) {
+            newestLeader(leaders).ifPresent(this::restoreVoters);
         }
-        boolean mayRest =
-                inForce.isEmpty() && log.wantsAll() && listeners.isEmpty() && isRestored(leaders);
+        boolean mayRest = isSettled(leaders) && listeners.isEmpty() && isRestored(leaders);
         long pace = mayRest ? REST_NANOS : PACE_NANOS;
         next = time.after(pace / 2 + random.nextLong(pace), this::ask);
+    }
+
+    /// Whether no request has to follow soon. A learner may be kept for most of a run, and each question costs the nodes some work.
+    private boolean isSettled(List<NodeStatus> leaders) {
+        if (inForce.isEmpty()) {
+            return log.wantsAll() && !(joinsDuringFaults && cluster.findAwaitingWipe().isPresent());
+        }
+        Set<NodeId> learners =
+                newestLeader(leaders).map(NodeStatus::learners).orElseGet(TreeSet::new);
+        return joinsDuringFaults
+                && inForce.stream()
+                        .allMatch(injection ->
+                                injection.change() == MembershipChange.DEMOTE
+                                        && learners.containsAll(injection.nodes()));
+    }
+
+    private void restoreVoters(NodeStatus leader) {
+        missing(leader).stream()
+                .filter(node -> !isHeldOut(node))
+                .forEach(node -> add(leader, node));
+    }
+
+    /// A node that needs a wipe must leave first, also if its strike has ended before that, because an earlier request may still arrive.
+    private void advanceRejoin(NodeStatus leader, long askedNanos) {
+        cluster.advanceRejoin(leader, askedNanos, node -> open == 0 && isWantedAsMember(node));
+        cluster.findAwaitingWipe()
+                .filter(node -> leader.lists(node) && isWantedAsMember(node))
+                .ifPresent(node -> remove(leader, node, made -> {}));
     }
 
     /// Adds the replaced node until it votes again.
@@ -369,7 +443,8 @@ public final class Administrator {
                     add(leader, node);
                 }
             }
-        } else if (!isEffective(injection, leaders)) {
+        } else if (injection.change() == MembershipChange.DEMOTE
+                || !isEffective(injection, leaders)) {
             newestLeader(leaders).ifPresent(leader -> insist(injection, leader));
         }
     }
@@ -392,11 +467,27 @@ public final class Administrator {
     }
 
     private void demote(NodeStatus leader, NodeId voter) {
-        if (cluster.mayRemove()
+        if (cluster.demotesByRejoining()) {
+            rejoinAsLearner(leader, voter);
+        } else if (cluster.mayRemove()
                 && leader.voters().contains(voter)
                 && !log.undone.mustWait(voter, Role.LEARNER)) {
             askedToRemove = true;
             cluster.demote(leader.node(), voter, openRequest(log.noteSent(voter, Role.LEARNER)));
+        }
+    }
+
+    private void rejoinAsLearner(NodeStatus leader, NodeId node) {
+        if (leader.voters().contains(node)) {
+            remove(leader, node, made -> {});
+        } else if (!leader.lists(node)
+                && isWantedAsMember(node)
+                && cluster.mayAdd(node)
+                && !log.undone.mustWait(node, Role.LEARNER)) {
+            cluster.addLearner(
+                    leader.node(),
+                    new Change.Add(node, cluster.address(node)),
+                    openRequest(log.noteSent(node, Role.LEARNER)));
         }
     }
 
@@ -444,6 +535,7 @@ public final class Administrator {
     private List<NodeId> missing(NodeStatus leader) {
         List<NodeId> missing = new ArrayList<>(cluster.expected());
         missing.removeAll(leader.voters());
+        missing.removeIf(node -> isOwnLearner(node, leader));
         return missing;
     }
 

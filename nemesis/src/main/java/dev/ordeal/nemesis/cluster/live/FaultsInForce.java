@@ -30,6 +30,7 @@ import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.WallClocks;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,6 +47,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -77,6 +79,7 @@ final class FaultsInForce {
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("clocks").daemon().factory());
     private final Clocks clocks;
+    private final Rejoins rejoins;
     private final LiveMembers members;
     private final Administrator administrator;
     private final Repeats repeats;
@@ -136,7 +139,8 @@ final class FaultsInForce {
                         () -> recovering(change()),
                         this::watchStep);
         this.defined = new DefinedFaults(tools, stepTurns);
-        this.members = new LiveMembers(cluster, tools, defined, () -> flips);
+        this.rejoins = new Rejoins(tools, defined, scheduler);
+        this.members = new LiveMembers(cluster, tools, defined, rejoins, () -> flips);
         this.administrator = new Administrator(scheduler, random.split(), members, TIMEOUTS);
         this.repeats = new Repeats(scheduler, random.split());
     }
@@ -155,6 +159,23 @@ final class FaultsInForce {
         return administrator.listMembers();
     }
 
+    /// See [Cluster#establishLearners].
+    CompletableFuture<Void> establishLearners() {
+        return cluster.roles().learners().isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : workers.await(members::establishLearners);
+    }
+
+    /// See [Cluster#allowJoinsDuringFaults].
+    void allowJoinsDuringFaults() {
+        administrator.joinsDuringFaults = true;
+    }
+
+    /// See [Cluster#noteWrite].
+    void noteWrite(NodeId node, long sentNanos) {
+        rejoins.noteWrite(node, sentNanos);
+    }
+
     private Consumer<Boolean> watchStep(NodeId node, Role role) {
         return administrator.watchStep(node, role);
     }
@@ -164,9 +185,11 @@ final class FaultsInForce {
         return defined.failure;
     }
 
-    /// The injections in force, and the nodes and links that the steps of a defined fault hold.
+    /// The injections in force, and the nodes and links that the steps of a defined fault or a rejoin hold.
     private List<Injection> withHeld() {
-        return Stream.concat(injections.stream(), defined.held().stream()).toList();
+        return Stream.of(injections, defined.held(), rejoins.held())
+                .<Injection>flatMap(Collection::stream)
+                .toList();
     }
 
     CompletableFuture<Void> strike(Injection injection) {
@@ -214,7 +237,7 @@ final class FaultsInForce {
                         case FLIP -> {
                             flips = !administrator.hasAskedToRemove();
                             Set<NodeId> flipped = flips ? victims : Set.of();
-                            int all = cluster.nodes().size();
+                            int all = countVoters();
                             yield change().thenCompose(dead -> diskFaults.flip(flipped, all));
                         }
                     };
@@ -249,10 +272,14 @@ final class FaultsInForce {
         };
     }
 
-    /// Whether a majority of the members is certainly left without these nodes.
+    private int countVoters() {
+        return cluster.roles().selectVoters(cluster.nodes()).size();
+    }
+
+    /// Whether a majority of the voters is certainly left without these nodes.
     private boolean mayLose(Set<NodeId> victims) {
-        int left = cluster.nodes().size() - cluster.lost().size() - victims.size();
-        return 2 * left > cluster.nodes().size()
+        int left = countVoters() - cluster.lost().size() - victims.size();
+        return 2 * left > countVoters()
                 && !flips
                 && !administrator.hasAskedToRemove()
                 && defined.targets().isEmpty();
@@ -298,7 +325,7 @@ final class FaultsInForce {
         }
         CompletableFuture<Void> lifted = stepTurns.heal(injection, () -> lift(injection));
         return injection instanceof Injection.Reconfigured
-                ? lifted.thenCompose(done -> members.awaitRejoin())
+                ? lifted.thenCompose(done -> rejoins.awaitSteps())
                         .thenCompose(done -> membersAreLeftAlone())
                 : lifted;
     }
@@ -317,11 +344,7 @@ final class FaultsInForce {
                 List<NodeId> exited = members.listExited(reconfigured.nodes());
                 yield change(() -> exited.forEach(lives::kill))
                         .thenCompose(done -> administrator.heal(reconfigured))
-                        .thenRun(() -> {
-                            if (reconfigured.change().takesVotes()) {
-                                members.queueRejoin(reconfigured.nodes());
-                            }
-                        });
+                        .thenCompose(done -> rejoinIfWiped(reconfigured));
             }
             case Injection.AtOutside outside -> outages.heal(outside);
             case Injection.ClockSkew skewed when spec.clocks() ->
@@ -335,6 +358,22 @@ final class FaultsInForce {
         };
     }
 
+    /// Brings back the node of a lifted injection that cannot return with its data.
+    private CompletableFuture<Void> rejoinIfWiped(Injection.Reconfigured lifted) {
+        if (!lifted.change().takesVotes()) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (!administrator.joinsDuringFaults) {
+            members.queueRejoin(lifted.nodes());
+            return CompletableFuture.completedFuture(null);
+        }
+        // A node that another injection holds out returns at the end of that one.
+        Predicate<NodeId> isDue =
+                node -> lifted.nodes().contains(node) && !administrator.isHeldOut(node);
+        return rejoins.awaitReturn(isDue, injections::isEmpty)
+                .thenRun(() -> members.queueRejoin(lifted.nodes().stream().filter(isDue).toList()));
+    }
+
     /// Ends the excuse of removed nodes for exiting, unless another change is in force or a node has yet to rejoin.
     private CompletableFuture<Void> membersAreLeftAlone() {
         if (injections.stream().anyMatch(Injection.Reconfigured.class::isInstance)) {
@@ -342,7 +381,7 @@ final class FaultsInForce {
         }
         members.noteRestored();
         return workers.onEach(
-                cluster.nodes().stream().filter(members::mayAdd).toList(),
+                cluster.nodes().stream().filter(node -> !rejoins.isOut(node)).toList(),
                 node -> watch.of(node).noExcuse(Excuse.MEMBER_REMOVED));
     }
 
@@ -378,6 +417,7 @@ final class FaultsInForce {
     /// Brings every node and link into the state that the injections require, after this work. Completes when the nodes that it starts
     /// serve.
     CompletableFuture<Void> change(Workers.Task first) {
+        rejoins.noteFaults(DesiredState.of(injections));
         List<NodeId> nodes = reachable();
         DesiredState desired = DesiredState.of(withHeld());
         LinkTrouble trouble = LinkTrouble.of(injections);

@@ -57,6 +57,7 @@ import dev.ordeal.nemesis.system.FromImages;
 import dev.ordeal.nemesis.system.HttpStatuses;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeEvidence;
+import dev.ordeal.nemesis.system.NodeRoles;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.RunsCommands;
@@ -520,6 +521,26 @@ public final class LiveCluster implements Cluster {
     @Override
     public CompletableFuture<Optional<NodeStatus>> listMembers() {
         return faults.listMembers();
+    }
+
+    @Override
+    public NodeRoles roles() {
+        return NodeRoles.of(spec.system(), spec.ids());
+    }
+
+    @Override
+    public CompletableFuture<Void> establishLearners() {
+        return faults.establishLearners();
+    }
+
+    @Override
+    public void allowJoinsDuringFaults() {
+        faults.allowJoinsDuringFaults();
+    }
+
+    @Override
+    public void noteWrite(NodeId node, long sentNanos) {
+        faults.noteWrite(node, sentNanos);
     }
 
     @Override

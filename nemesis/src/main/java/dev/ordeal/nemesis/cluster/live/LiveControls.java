@@ -75,7 +75,7 @@ record LiveControls(TestedSystem system, NodeHost host) {
                             "this cluster cannot change the routes of its nodes, so use partition:one, or --cluster netns");
             case MEMBERSHIP -> whyNoChange(this::whyNoRemoval);
             case TRANSFER -> whyNoChange(Membership::whyNoTransfer);
-            case DEMOTION -> whyNoChange(Membership::whyNoDemotion);
+            case DEMOTION -> whyNoChange(this::whyNoLearners);
             case ELECTION_TIMEOUT ->
                     lacking(ElectionTimeouts.class, "let their election timeouts be set");
 
@@ -115,6 +115,13 @@ record LiveControls(TestedSystem system, NodeHost host) {
         return membership.rejoinsWithData()
                 ? membership.whyNoRemoval()
                 : membership.whyNoRemoval().or(() -> whyMissing(Control.REPLACE_DISK));
+    }
+
+    private Optional<String> whyNoLearners(Membership membership) {
+        return membership
+                .whyNoDemotion()
+                .flatMap(why ->
+                        membership.addsLearners() ? whyNoRemoval(membership) : Optional.of(why));
     }
 
     private Optional<String> whyNoDataFiles() {

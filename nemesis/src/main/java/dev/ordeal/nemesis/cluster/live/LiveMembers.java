@@ -5,23 +5,28 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import dev.ordeal.checker.failure.Excuse;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.NodeHost;
+import dev.ordeal.nemesis.cluster.RunThreads;
+import dev.ordeal.nemesis.cluster.supervision.StatusReader;
 import dev.ordeal.nemesis.system.Address;
+import dev.ordeal.nemesis.system.FaultStep;
 import dev.ordeal.nemesis.system.Membership;
 import dev.ordeal.nemesis.system.Membership.Change;
+import dev.ordeal.nemesis.system.NodeRoles;
 import dev.ordeal.nemesis.system.NodeStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
 /// The members of a live cluster, as its [Administrator] sees and changes them. Called on the scheduler's thread.
 final class LiveMembers implements Administrator.Administered {
@@ -34,26 +39,26 @@ final class LiveMembers implements Administrator.Administered {
     private final StepRun.Tools tools;
     private final NodeHost host;
     private final DefinedFaults defined;
+    private final Rejoins rejoins;
     private final BooleanSupplier mayHaveDamagedFiles;
 
     /// The nodes whose removal or demotion was requested since they were last known to vote.
-    private final SortedSet<NodeId> askedToLeave = new TreeSet<>();
+    private final Set<NodeId> askedToLeave = new TreeSet<>();
 
-    /// The node whose removal was requested, and which can only return with an empty disk. There is at most one, because a joining
-    /// node may check the members against those on its command line.
-    private @Nullable NodeId awaitingWipe;
-
-    private CompletableFuture<Void> rejoining = completedFuture(null);
+    /// Completes when the nodes that have exited after their removal run again.
+    private CompletableFuture<Void> restarted = completedFuture(null);
 
     LiveMembers(
             Cluster cluster,
             StepRun.Tools tools,
             DefinedFaults defined,
+            Rejoins rejoins,
             BooleanSupplier mayHaveDamagedFiles) {
         this.cluster = cluster;
         this.tools = tools;
         this.host = tools.host();
         this.defined = defined;
+        this.rejoins = rejoins;
         this.mayHaveDamagedFiles = mayHaveDamagedFiles;
     }
 
@@ -83,19 +88,51 @@ final class LiveMembers implements Administrator.Administered {
     @Override
     public void ask(NodeId node, Change change, Consumer<Boolean> onAnswer) {
         if (change instanceof Change.Remove(NodeId removed)) {
-            boolean isAnotherOut = awaitingWipe != null && !awaitingWipe.equals(removed);
-            if (isAnotherOut || !noteLeaving(removed)) {
+            if (!rejoins.allowsRemoval(removed) || !noteLeaving(removed)) {
                 onAnswer.accept(false);
                 return;
             }
             if (!system().rejoinsWithData()) {
-                awaitingWipe = removed;
+                rejoins.noteRemovalRequested(removed);
             }
             tools.watch().of(removed).excuse(Excuse.MEMBER_REMOVED);
         }
         passAnswer(
                 tools.workers().ask(() -> system().change(host.outside(node), change, CHANGE_WAIT)),
-                onAnswer);
+                change instanceof Change.Add addition
+                        ? onAnswer.andThen(made -> noteAddition(addition, made))
+                        : onAnswer);
+    }
+
+    private void noteAddition(Change.Add addition, boolean isMade) {
+        if (isMade) {
+            rejoins.noteAdded(addition.node());
+        }
+    }
+
+    @Override
+    public boolean demotesByRejoining() {
+        return system().whyNoDemotion().isPresent();
+    }
+
+    @Override
+    public void addLearner(NodeId node, Change.Add addition, Consumer<Boolean> onAnswer) {
+        restartIfExited(addition.node());
+        passAnswer(
+                tools.workers()
+                        .ask(() -> system().addLearner(host.outside(node), addition, CHANGE_WAIT)),
+                onAnswer.andThen(made -> noteAddition(addition, made)));
+    }
+
+    /// A node that counts as killed is started by the next change.
+    private void restartIfExited(NodeId node) {
+        if (restarted.isDone() && !listExited(List.of(node)).isEmpty()) {
+            restarted =
+                    tools.workers()
+                            .change(() -> tools.lives().kill(node))
+                            .thenCompose(dead -> tools.applyHeld().get());
+            RunThreads.supervise(cluster.scheduler(), restarted);
+        }
     }
 
     @Override
@@ -116,7 +153,7 @@ final class LiveMembers implements Administrator.Administered {
     /// voter, and not every system refuses that.
     private boolean noteLeaving(NodeId node) {
         boolean isVoterLeft =
-                tools.spec().ids().stream()
+                roles().selectVoters(tools.spec().ids()).stream()
                         .anyMatch(other -> !other.equals(node) && !askedToLeave.contains(other));
         if (isVoterLeft) {
             askedToLeave.add(node);
@@ -126,34 +163,55 @@ final class LiveMembers implements Administrator.Administered {
 
     /// Notes that no change is in force any more, and that the administrator has added the nodes again.
     void noteRestored() {
-        askedToLeave.removeIf(this::mayAdd);
+        askedToLeave.removeIf(node -> !rejoins.isOut(node));
     }
 
     /// Lists those of these nodes that have exited after their removal, and only need a restart to be added again.
     List<NodeId> listExited(Collection<NodeId> nodes) {
         return nodes.stream()
-                .filter(node -> askedToLeave.contains(node) && mayAdd(node))
+                .filter(node -> askedToLeave.contains(node) && !rejoins.isOut(node))
                 .filter(tools.lives()::isGone)
                 .toList();
     }
 
-    /// If one of these nodes cannot return with its data, has it wiped and joined as soon as no fault is in force.
+    /// See [Rejoins#queueSteps].
     void queueRejoin(Collection<NodeId> nodes) {
-        NodeId node = awaitingWipe;
-        if (node != null && nodes.contains(node) && rejoining.isDone()) {
-            rejoining =
-                    defined.rejoinEmpty(
-                            node,
-                            () -> {
-                                awaitingWipe = null;
-                                askedToLeave.remove(node);
-                            });
+        rejoins.queueSteps(nodes, askedToLeave::remove);
+    }
+
+    @Override
+    public Optional<NodeId> findAwaitingWipe() {
+        return rejoins.findNodeOut().filter(rejoins::awaitsWipe);
+    }
+
+    @Override
+    public void advanceRejoin(NodeStatus leader, long askedNanos, Predicate<NodeId> mayWipe) {
+        rejoins.advance(leader, askedNanos, mayWipe);
+    }
+
+    /// Makes sure that the permanent learners are learners. Blocks.
+    void establishLearners() throws InterruptedException {
+        for (NodeId node : roles().learners()) {
+            StepRoles stepRoles =
+                    new StepRoles(
+                            tools.spec(),
+                            List.of(node),
+                            new StatusReader(tools.spec(), host, tools.lives(), tools.watch()));
+            try {
+                new MemberSteps(system(), host, stepRoles)
+                        .makeLearner(node, FaultStep.DEFAULT_TIMEOUT);
+            } catch (IOException e) {
+                throw new ClusterException(
+                        "%s is meant to be a permanent learner, but %s"
+                                .formatted(node, e.getMessage()),
+                        e);
+            }
         }
     }
 
-    /// Completes when the node of the latest [#queueRejoin] is a member again.
-    CompletableFuture<Void> awaitRejoin() {
-        return rejoining;
+    @Override
+    public NodeRoles roles() {
+        return cluster.roles();
     }
 
     @Override
@@ -167,7 +225,7 @@ final class LiveMembers implements Administrator.Administered {
         Set<NodeId> lost = cluster.lost();
         return tools.spec().ids().stream()
                 .filter(node -> !lost.contains(node) && !defined.targets().contains(node))
-                .filter(this::mayAdd)
+                .filter(node -> !rejoins.awaitsWipe(node))
                 .toList();
     }
 
@@ -180,6 +238,6 @@ final class LiveMembers implements Administrator.Administered {
 
     @Override
     public boolean mayAdd(NodeId node) {
-        return !node.equals(awaitingWipe);
+        return rejoins.allowsAddition(node);
     }
 }

@@ -34,6 +34,9 @@ final class MemberLog {
     /// The nodes that are not wanted as voters.
     private final Map<NodeId, Role> wanted = new TreeMap<>();
 
+    /// The nodes whose role Ordeal has ever asked to change.
+    private final Set<NodeId> changed = new HashSet<>();
+
     private final Set<NodeId> transferTargets = new HashSet<>();
 
     /// The requests that have no answer yet, or were given up.
@@ -58,6 +61,7 @@ final class MemberLog {
         if (role == Role.LEADER) {
             return isMade -> {};
         }
+        changed.add(node);
         Request request = new Request(node, role);
         long sentNanos = time.nanos();
         unanswered.add(request);
@@ -69,6 +73,10 @@ final class MemberLog {
                 undone.noteConfirmed(node, role);
             }
         };
+    }
+
+    boolean hasAskedToChange(NodeId node) {
+        return changed.contains(node);
     }
 
     boolean wantsAll() {

@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Predicate;
 
-/// Changes the members for the steps `leave` and `join`. It repeats each request until the leader's list of members shows the change,
+/// Changes the members for the steps `leave` and `join`, and for permanent learners. It repeats each request until the leader's list of members shows the change,
 /// because responses get lost and leaders change. Blocks.
 record MemberSteps(Membership system, NodeHost host, StepRoles roles) {
 
@@ -21,16 +21,21 @@ record MemberSteps(Membership system, NodeHost host, StepRoles roles) {
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
 
     /// How long a node's start is put off until it has been added.
-    private static final Duration ADD_BEFORE_START = Duration.ofSeconds(6);
+    static final Duration ADD_BEFORE_START = Duration.ofSeconds(6);
 
     /// The time for a change to reach all nodes. After a removal, one that still had the old list could count the vote of the emptied node.
-    private static final Duration SPREAD_TIME = Duration.ofMillis(500);
+    static final Duration SPREAD_TIME = Duration.ofMillis(500);
+
+    private interface Request {
+        /// Returns whether the leader has confirmed it.
+        boolean sendTo(Placement leader) throws Exception;
+    }
 
     void remove(NodeId node, Duration limit) throws IOException, InterruptedException {
-        Change removal = new Change.Remove(node);
-        boolean isRemoved = request(removal, leader -> !lists(leader, node), limit);
+        Request removal = toRequest(new Change.Remove(node));
+        boolean isRemoved = request(removal, leader -> !leader.lists(node), limit);
         Thread.sleep(SPREAD_TIME);
-        if (!isRemoved || !request(removal, leader -> !lists(leader, node), limit)) {
+        if (!isRemoved || !request(removal, leader -> !leader.lists(node), limit)) {
             throw new IOException(
                     "the leader still lists it as a member after " + limit.toSeconds() + " s");
         }
@@ -41,7 +46,7 @@ record MemberSteps(Membership system, NodeHost host, StepRoles roles) {
         long deadline = System.nanoTime() + ADD_BEFORE_START.toNanos();
         while (System.nanoTime() < deadline) {
             NodeStatus leader = awaitLeader(ADD_BEFORE_START.plus(REQUEST_TIMEOUT));
-            if (lists(leader, node) || send(leader, addition(node))) {
+            if (leader.lists(node) || send(leader, toRequest(addition(node)))) {
                 // The starting node may ask any other one whether it is a member.
                 Thread.sleep(SPREAD_TIME);
                 return;
@@ -50,15 +55,44 @@ record MemberSteps(Membership system, NodeHost host, StepRoles roles) {
         }
     }
 
-    /// Adds a running node, and waits until it votes.
+    /// Adds a running node, and waits until it votes, or is the permanent learner that it should be.
     void add(NodeId node, Duration limit) throws IOException, InterruptedException {
-        if (!request(addition(node), leader -> leader.voters().contains(node), limit)) {
+        if (system.permanentLearners().contains(node)) {
+            makeLearner(node, limit);
+        } else if (!request(
+                toRequest(addition(node)), leader -> leader.voters().contains(node), limit)) {
             throw new IOException(
                     "the leader does not list it as a member after " + limit.toSeconds() + " s");
         }
     }
 
-    private Change addition(NodeId node) {
+    /// Makes a running node a learner, whichever role it has now.
+    void makeLearner(NodeId node, Duration limit) throws IOException, InterruptedException {
+        Change.Add addition = addition(node);
+        Request add =
+                system.addsLearners()
+                        ? by -> system.addLearner(by, addition, REQUEST_TIMEOUT)
+                        : toRequest(addition);
+        Request demote = by -> system.demote(by, node, REQUEST_TIMEOUT);
+        if (system.whyNoDemotion().isPresent() && awaitLeader(limit).voters().contains(node)) {
+            if (!system.addsLearners() || !system.rejoinsWithData()) {
+                throw new IOException(
+                        "the leader lists it as a voter, so start it as a learner, or describe how to demote it");
+            }
+            remove(node, limit);
+        }
+        if (!request(add, leader -> leader.lists(node), limit)
+                || !request(demote, leader -> leader.learners().contains(node), limit)) {
+            throw new IOException(
+                    "the leader does not list it as a learner after " + limit.toSeconds() + " s");
+        }
+    }
+
+    private Request toRequest(Change change) {
+        return by -> system.change(by, change, REQUEST_TIMEOUT);
+    }
+
+    private Change.Add addition(NodeId node) {
         return new Change.Add(node, findAddressForPeers(host, node));
     }
 
@@ -71,12 +105,8 @@ record MemberSteps(Membership system, NodeHost host, StepRoles roles) {
                         : TestedSystem.CLIENT);
     }
 
-    private static boolean lists(NodeStatus leader, NodeId node) {
-        return leader.voters().contains(node) || leader.learners().contains(node);
-    }
-
     /// Returns whether the leader has shown the change within the limit.
-    private boolean request(Change change, Predicate<NodeStatus> isDone, Duration limit)
+    private boolean request(Request request, Predicate<NodeStatus> isDone, Duration limit)
             throws IOException, InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();
         while (true) {
@@ -84,7 +114,7 @@ record MemberSteps(Membership system, NodeHost host, StepRoles roles) {
             if (isDone.test(leader) || System.nanoTime() > deadline) {
                 return isDone.test(leader);
             }
-            var _ = send(leader, change); // The next list of members tells.
+            var _ = send(leader, request); // The next list of members tells.
             Thread.sleep(RETRY_INTERVAL);
         }
     }
@@ -107,9 +137,9 @@ record MemberSteps(Membership system, NodeHost host, StepRoles roles) {
     }
 
     /// Sends a request once, and returns whether the leader has confirmed it. If not, it may still happen.
-    private boolean send(NodeStatus leader, Change change) throws InterruptedException {
+    private boolean send(NodeStatus leader, Request request) throws InterruptedException {
         try {
-            return system.change(host.outside(leader.node()), change, REQUEST_TIMEOUT);
+            return request.sendTo(host.outside(leader.node()));
         } catch (InterruptedException | ClusterException e) {
             throw e;
         } catch (Exception mayHaveHappened) {

@@ -73,6 +73,7 @@ public abstract class PublishedHost<T> implements NodeHost {
     private final Set<Launch> launched = ConcurrentHashMap.newKeySet();
 
     private final Map<NodeId, Function<Placement, Launch>> overrides = new ConcurrentHashMap<>();
+    private final Map<NodeId, Integer> wipes = new ConcurrentHashMap<>();
 
     private final ClientNetwork clientNetwork;
 
@@ -162,7 +163,7 @@ public abstract class PublishedHost<T> implements NodeHost {
     /// How to start a node, whose files are written.
     protected final Launch launch(NodeId node) {
         Placement inside = inside(node);
-        Launch written = overrides.getOrDefault(node, spec.systemOf(node)::launch).apply(inside);
+        Launch written = describeLaunch(node, inside);
         firstLaunches.merge(
                 node,
                 List.of(written),
@@ -212,6 +213,25 @@ public abstract class PublishedHost<T> implements NodeHost {
         if (hasContainers() && (before != null || launch != null)) {
             replace(node);
         }
+    }
+
+    @Override
+    public final void noteWiped(NodeId node) {
+        // A container keeps the command with which it was created.
+        Map<NodeId, Launch> before = new TreeMap<>();
+        if (hasContainers()) {
+            started.keySet().forEach(each -> before.put(each, describeLaunch(each, inside(each))));
+        }
+        wipes.merge(node, 1, Integer::sum);
+        before.forEach((each, launch) -> {
+            if (!launch.equals(describeLaunch(each, inside(each)))) {
+                replace(each);
+            }
+        });
+    }
+
+    private Launch describeLaunch(NodeId node, Placement inside) {
+        return overrides.getOrDefault(node, spec.systemOf(node)::launch).apply(inside);
     }
 
     @Override
@@ -336,6 +356,7 @@ public abstract class PublishedHost<T> implements NodeHost {
                 directory,
                 routes,
                 runsInImage(),
-                !started.containsKey(node));
+                !started.containsKey(node),
+                wipes);
     }
 }

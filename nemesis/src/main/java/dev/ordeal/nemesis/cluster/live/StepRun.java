@@ -68,15 +68,32 @@ final class StepRun {
             NodeLives lives,
             NodeStops stops,
             Supplier<CompletableFuture<Void>> applyHeld,
-            BiFunction<NodeId, MemberRequest.Role, Consumer<Boolean>> watchChange) {}
+            BiFunction<NodeId, MemberRequest.Role, Consumer<Boolean>> watchChange) {
+        /// Deletes the data of a dead node, and completes with the number of its files.
+        CompletableFuture<Integer> wipe(NodeId node) {
+            return workers.changeWithResult(() -> {
+                watch.forgetState(node);
+                int files = host.wipe(node);
+                host.noteWiped(node);
+                return files;
+            });
+        }
+
+        /// Lets the next starts of a node be those of a new member.
+        void launchToJoin(NodeId node, NodeId leader) {
+            if (!(spec.system() instanceof Attached)) {
+                host.overrideLaunch(
+                        node,
+                        place -> ((Membership) spec.systemOf(node)).launchToJoin(place, leader));
+            }
+        }
+    }
 
     private final FaultDefinition fault;
     private final NodeHost host;
     private final Workers workers;
     private final Tools tools;
     private final StepRoles roles;
-
-    /// Why a node may end by itself while the steps run.
 
     private final Map<String, String> kept = new ConcurrentSkipListMap<>();
 
@@ -233,13 +250,13 @@ final class StepRun {
                 });
     }
 
-    private static Throwable causeOf(Throwable failure) {
+    static Throwable causeOf(Throwable failure) {
         return failure instanceof CompletionException && failure.getCause() != null
                 ? failure.getCause()
                 : failure;
     }
 
-    private static String explain(Throwable failure) {
+    static String explain(Throwable failure) {
         boolean isSentence = failure instanceof IOException || failure instanceof ClusterException;
         return Chores.oneLine(
                 isSentence && failure.getMessage() != null
@@ -365,11 +382,7 @@ final class StepRun {
     }
 
     private CompletableFuture<Void> wipe(NodeId node) {
-        return workers.changeWithResult(
-                        () -> {
-                            tools.watch.forgetState(node);
-                            return host.wipe(node);
-                        })
+        return tools.wipe(node)
                 .thenAccept(files -> {
                     hasEffect &= files > 0;
                     report.add(
@@ -485,13 +498,7 @@ final class StepRun {
                 .thenCompose(announced -> workers.ask(() -> roles.awaitLeader(limit)))
                 .thenApply(NodeStatus::node)
                 .thenCompose(leader -> {
-                    if (!(tools.spec.system() instanceof Attached)) {
-                        setLaunch(
-                                node,
-                                place ->
-                                        ((Membership) tools.spec.systemOf(node))
-                                                .launchToJoin(place, leader));
-                    }
+                    tools.launchToJoin(node, leader);
                     return startAndAwait(nodes, nodes);
                 })
                 .thenCompose(started ->

@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.fault.AtService;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.nemesis.fault.Moment;
 import dev.ordeal.nemesis.fault.Primary;
 import dev.ordeal.nemesis.fault.Strike;
@@ -480,6 +481,9 @@ public final class Strikes {
     private List<NodeId> listTargets(Strike strike) {
         return cluster.targets().stream()
                 .filter(node -> strike.fault() instanceof AtService || !isSpared(node, strike))
+                .filter(node ->
+                        strike.fault() instanceof AtService
+                                || !Membership.spares(strike.fault(), node, cluster.roles()))
                 .toList();
     }
 
@@ -500,6 +504,10 @@ public final class Strikes {
     private CompletableFuture<Long> inject(Strike strike, Course course, @Nullable NodeId leader) {
         if (course.touched().stream().anyMatch(node -> isSpared(node, strike))) {
             return skip(strike, "it would hit the container of the test drivers");
+        }
+        if (course.nodes().stream()
+                .anyMatch(node -> Membership.spares(strike.fault(), node, cluster.roles()))) {
+            return skip(strike, "the role of its node is fixed");
         }
         made.add(strike.resolved(scheduler.nanos() - startedNanos, course));
         StrikeProbe probe = prober.attachTo(strike, course, Optional.ofNullable(leader));

@@ -177,6 +177,17 @@ public final class CompleteEtcd extends Etcd
         return openMembers(by, timeout).change(change);
     }
 
+    @Override
+    public boolean addsLearners() {
+        return true;
+    }
+
+    @Override
+    public boolean addLearner(Placement by, Change.Add addition, Duration timeout)
+            throws IOException {
+        return openMembers(by, timeout).add(addition.address(), /* promotes= */ false);
+    }
+
     private static EtcdMembers openMembers(Placement node, Duration timeout) {
         return new EtcdMembers(new JsonApi(node.address(CLIENT), "/v3/", "/v3beta/"), timeout);
     }

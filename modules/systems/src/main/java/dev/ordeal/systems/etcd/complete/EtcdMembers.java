@@ -32,19 +32,23 @@ record EtcdMembers(JsonApi etcd, Duration timeout) {
     /// Requests a change, and returns whether etcd has confirmed it.
     boolean change(Change change) throws IOException {
         return switch (change) {
-            case Change.Add(NodeId ignored, Address address) -> addOrPromote("http://" + address);
+            case Change.Add(NodeId ignored, Address address) -> add(address, /* promotes= */ true);
             case Change.Remove(NodeId node) -> postId("/v3/cluster/member/remove", "ID", node);
             case Change.Transfer(NodeId to) ->
                     postId("/v3/maintenance/transfer-leadership", "targetID", to);
         };
     }
 
-    private boolean addOrPromote(String peerUrl) throws IOException {
+    /// Adds a learner, unless a member has this address already.
+    ///
+    /// @param promotes whether a learner with this address that has started gets its vote
+    boolean add(Address address, boolean promotes) throws IOException {
+        String peerUrl = "http://" + address;
         Optional<JsonNode> known =
                 find(member -> member.at("/peerURLs/0").asText().equals(peerUrl));
         if (known.isEmpty()) {
             post("/v3/cluster/member/add", Map.of("peerURLs", List.of(peerUrl), "isLearner", true));
-        } else if (isLearner(known.get()) && known.get().has("name")) {
+        } else if (promotes && isLearner(known.get()) && known.get().has("name")) {
             post("/v3/cluster/member/promote", Map.of("ID", known.get().path("ID")));
         }
         return true;

@@ -242,11 +242,7 @@ class EtcdIT {
                 .get()
                 .asString()
                 .startsWith("etcd has no durable files: ");
-        assertThat(cluster.whyUnsupported(Faults.parse("membership:demote").getFirst()))
-                .get()
-                .asString()
-                .startsWith("etcd cannot turn a voter into a learner");
-        assertThat(Faults.parse("partition:leader,clock:jump,file,membership"))
+        assertThat(Faults.parse("partition:leader,clock:jump,file,membership,membership:demote"))
                 .allMatch(fault -> cluster.whyUnsupported(fault).isEmpty());
     }
 }
