@@ -31,7 +31,7 @@ final class HandWrittenTriggerTest {
                                         .with(
                                                 new ProbePlan(
                                                         true, true, true, true, List.of(),
-                                                        List.of()))));
+                                                        List.of(), null))));
         assertThat(PlanJson.read(text).timing()).isNull();
 
         Scenario edited = PlanJson.read(text.replaceFirst("\"strikes\" ?: ?\\[\\s*]", STRIKES));

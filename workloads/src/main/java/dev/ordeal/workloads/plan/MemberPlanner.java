@@ -12,6 +12,7 @@ import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.nemesis.fault.MembershipChange;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.system.NodeRoles;
 import dev.ordeal.workloads.plan.Absences.Absence;
 import dev.ordeal.workloads.plan.Absences.Way;
 import java.util.ArrayList;
@@ -27,16 +28,20 @@ import java.util.stream.Stream;
 public final class MemberPlanner {
     private final Scenario scenario;
     private final RunSpec spec;
+    private final ProbePlanner planner;
+    private final NodeRoles roles;
     private final List<NodeId> nodes;
+    private final List<NodeId> voters;
     private final Absences absences;
-    private final boolean hasReplicas;
 
-    MemberPlanner(Scenario scenario, boolean hasReplicas) {
+    MemberPlanner(Scenario scenario, ProbePlanner planner) {
         this.scenario = scenario;
         this.spec = scenario.spec();
         this.nodes = spec.services().nodes();
         this.absences = new Absences(nodes, spec.faults());
-        this.hasReplicas = hasReplicas;
+        this.planner = planner;
+        this.roles = Goals.findRoles(spec);
+        this.voters = roles.selectVoters(nodes);
     }
 
     private Optional<dev.ordeal.nemesis.system.Membership> findSystem() {
@@ -62,7 +67,8 @@ public final class MemberPlanner {
     /// Selects a requested fault that takes a vote from any node, a removal if there is one.
     private Optional<Membership> selectRequestedChange() {
         return spec.faults().stream()
-                .filter(fault -> hasReplicas && isChecked() && Membership.takesVotes(fault))
+                .filter(fault ->
+                        planner.hasReplicas() && isChecked() && Membership.takesVotes(fault))
                 .flatMap(fault ->
                         fault instanceof Membership change ? Stream.of(change) : Stream.empty())
                 .min(Comparator.comparing(Membership::change));
@@ -89,24 +95,39 @@ public final class MemberPlanner {
 
     /// Whether a removal can be committed while a further node is away.
     public boolean canRemoveWithoutFollower() {
-        return nodes.size() > 3;
+        return voters.size() > 3;
     }
 
     public boolean hasProbe() {
+        return mayProbe() && selectChange().isPresent() && (canRestart() || canTakeFollowerAway());
+    }
+
+    private boolean mayProbe() {
         ProbePlan probes = scenario.rules().probes();
-        return probes.probesPromises()
-                && probes.awaitsFailover()
-                && selectChange().isPresent()
-                && (canRestart() || canTakeFollowerAway());
+        return probes.probesPromises() && probes.awaitsFailover();
+    }
+
+    /// Selects the requested fault with which a probe cuts the leader off together with the learners; empty if the run has no such
+    /// probe. It needs a learner, permanent or made for it, and three voters besides, so that the other side can elect.
+    public Optional<Fault> selectCutWithLearners() {
+        boolean hasLearner =
+                !roles.learners().isEmpty()
+                        || (voters.size() > 3
+                                && selectChange().isPresent()
+                                && planner.allows(Membership.DEMOTION));
+        return spec.faults().stream()
+                .filter(any -> hasLearner && mayProbe() && planner.hasReplicas())
+                .filter(new Disruptions(nodes)::cutsGroups)
+                .findFirst();
     }
 
     /// Whether a requested fault can restart a member.
     public boolean canRestart() {
-        return aimRestart(nodes, nodes.getLast(), nodes.getFirst()).isPresent();
+        return aimRestart(voters, voters.getLast(), voters.getFirst()).isPresent();
     }
 
     private boolean canTakeFollowerAway() {
-        return aimAtFollower(nodes, nodes.getFirst()).isPresent();
+        return aimAtFollower(voters, voters.getFirst()).isPresent();
     }
 
     /// Aims a requested fault at all these members if one crashes the whole cluster, and else at one of them.
@@ -122,6 +143,7 @@ public final class MemberPlanner {
                                         away ->
                                                 away.size() == 1
                                                         && members.containsAll(away)
+                                                        && roles.mayLead(away.getFirst())
                                                         && !away.contains(changed))
                                 .filter(absence -> absence.way() == Way.CRASH)
                                 .findFirst());
@@ -142,10 +164,10 @@ public final class MemberPlanner {
                         new Absence(fault, Course.of(crash), Way.CRASH, List.copyOf(members)));
     }
 
-    /// Aims the most useful requested fault at one of these members that does not lead.
+    /// Aims the most useful requested fault at one of these members that does not lead, but could.
     public Optional<Absence> aimAtFollower(List<NodeId> members, NodeId leader) {
         return members.stream()
-                .filter(node -> !node.equals(leader))
+                .filter(node -> !node.equals(leader) && roles.mayLead(node))
                 .flatMap(node -> absences.aimAtOnly(node, leader).stream())
                 .findFirst();
     }

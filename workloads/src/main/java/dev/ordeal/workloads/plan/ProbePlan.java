@@ -1,8 +1,11 @@
 package dev.ordeal.workloads.plan;
 
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import dev.ordeal.nemesis.fault.Strike;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// The part of the [RunRules] that says which probes a run sends. A *probe* is a few ordinary operations that give a
 /// [mistake][dev.ordeal.checker.reach.Mistake] an opportunity to show. One comes before the load, and the others go with strikes.
@@ -15,18 +18,20 @@ import java.util.stream.Stream;
 ///     it is aimed at the leader, and lasts until the other nodes serve
 /// @param catchUpStrikes the ids of those held strikes that take a node away, so that it must catch up. The run then makes that node the
 ///     leader, with further strikes of the requested faults or with a transfer, and reads from it
+/// @param exam null if the run has none. It does not depend on `sendsProbes`
 public record ProbePlan(
         boolean sendsProbes,
         boolean probesFreshKeys,
         boolean awaitsFailover,
         boolean probesPromises,
         List<Integer> heldStrikes,
-        List<Integer> catchUpStrikes) {
+        List<Integer> catchUpStrikes,
+        @JsonSetter(nulls = Nulls.SET) @Nullable ExamPlan exam) {
     /// While a node is away to catch up later, the others get this many writes, so that a system with small settings compacts its log.
     public static final int CATCH_UP_WRITES = 100;
 
     public static final ProbePlan NONE =
-            new ProbePlan(false, false, false, false, List.of(), List.of());
+            new ProbePlan(false, false, false, false, List.of(), List.of(), null);
 
     public ProbePlan {
         heldStrikes = List.copyOf(heldStrikes);
@@ -49,7 +54,7 @@ public record ProbePlan(
                         .sorted()
                         .toList();
         return new ProbePlan(
-                true, probesFreshKeys, awaitsFailover, probesPromises, ids, catchUpStrikes);
+                true, probesFreshKeys, awaitsFailover, probesPromises, ids, catchUpStrikes, exam);
     }
 
     /// Whether a node must catch up after this strike.
@@ -67,6 +72,18 @@ public record ProbePlan(
                 awaitsFailover,
                 probesPromises,
                 holding(strikes).heldStrikes,
-                ids);
+                ids,
+                exam);
+    }
+
+    ProbePlan withExam(@Nullable ExamPlan other) {
+        return new ProbePlan(
+                sendsProbes,
+                probesFreshKeys,
+                awaitsFailover,
+                probesPromises,
+                heldStrikes,
+                catchUpStrikes,
+                other);
     }
 }

@@ -56,7 +56,7 @@ public final class ProbePlanner {
         this.mistakes = CheckedMistakes.find(scenario, disruptions);
         this.hasReplicas =
                 !mistakes.isEmpty()
-                        && services.clientNodes().size() >= 3
+                        && Goals.findRoles(spec).selectVoters(services.clientNodes()).size() >= 3
                         && !spec.testsApplication();
     }
 
@@ -76,7 +76,7 @@ public final class ProbePlanner {
     }
 
     public MemberPlanner planMembers() {
-        return new MemberPlanner(scenario, hasReplicas);
+        return new MemberPlanner(scenario, this);
     }
 
     public ServicePlanner planService() {
@@ -198,16 +198,20 @@ public final class ProbePlanner {
         return (transfers && allowsTransfer()) || absences.canTakeLeaderAway();
     }
 
-    /// Whether a probe may transfer the leadership: the system's `tolerates` does not turn that off, or the run has requested it anyway.
     public boolean allowsTransfer() {
+        return allows(TRANSFER);
+    }
+
+    /// Whether a probe may use a fault: the system's `tolerates` does not turn it off, or the run has requested it anyway.
+    boolean allows(Fault fault) {
         Map<String, Boolean> tolerates =
                 KnownSystems.named(spec.system())
                         .map(system -> Explorable.of(system).tolerates())
                         .orElse(Map.of());
-        return spec.faults().contains(TRANSFER)
+        return spec.faults().contains(fault)
                 || tolerates.getOrDefault(
-                        TRANSFER.kind() + ":" + TRANSFER.variant(),
-                        tolerates.getOrDefault(TRANSFER.kind(), true));
+                        fault.kind() + ":" + fault.variant(),
+                        tolerates.getOrDefault(fault.kind(), true));
     }
 
     /// What the goal of the run says about mistakes.
@@ -329,7 +333,13 @@ public final class ProbePlanner {
         boolean usesFreshKeys = isBuiltIn && !hasFixedKeys;
         ProbePlan probes =
                 new ProbePlan(
-                        true, usesFreshKeys, pace.chosen() == null, true, List.of(), List.of());
+                        true,
+                        usesFreshKeys,
+                        pace.chosen() == null,
+                        true,
+                        List.of(),
+                        List.of(),
+                        null);
         return scenario.with(scenario.plan().withStrikes(strikes))
                 .withRules(scenario.rules().with(probes.holding(held).catchingUpAfter(catchUps)));
     }

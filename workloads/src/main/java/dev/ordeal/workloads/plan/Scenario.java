@@ -13,7 +13,6 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.cluster.Timing;
-import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.nemesis.fault.Strike;
@@ -165,8 +164,7 @@ public record Scenario(
     /// Whether a fault of the run, or one that may be added to it, removes or demotes a member.
     private boolean takesVotes() {
         return Stream.concat(spec.faults().stream(), strikes().stream().map(Strike::fault))
-                .anyMatch(fault ->
-                        Membership.takesVotes(fault) || fault.needs().contains(Control.MEMBERSHIP));
+                .anyMatch(Membership::mayChangeVoters);
     }
 
     /// The check that compares its episodes with each other; empty unless they are those of the serial check.
@@ -191,6 +189,15 @@ public record Scenario(
 
     public CheckRole roleOf(String check) {
         return CheckRole.of(check, spec.userChecks());
+    }
+
+    public Optional<ExamPlan> exam() {
+        return Optional.ofNullable(rules.probes().exam());
+    }
+
+    /// Returns the same scenario with this exam; null: with none.
+    public Scenario withExam(@Nullable ExamPlan exam) {
+        return withRules(rules.with(rules.probes().withExam(exam)));
     }
 
     public boolean endsFaultsAtFailover() {

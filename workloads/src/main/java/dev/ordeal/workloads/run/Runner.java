@@ -51,7 +51,7 @@ import org.jspecify.annotations.Nullable;
 /// ```
 /// start  Readiness  start the nodes; wait for a leader, and for answers to a change and a read; send the first probe
 /// load   Load       send operations and inject faults: timed arrivals, episodes, or either of them during an upgrade
-/// heal   Healing    lift every fault; wait for answers to a read, and then to a change of its key
+/// heal   Healing    lift every fault; wait for answers to a read, and then to a change of its key; run the exam, if there is one
 /// final  Healing    read every key through several nodes; wait until all nodes have applied the same entries
 /// ```
 ///
@@ -121,6 +121,9 @@ public final class Runner {
                         traffic,
                         stop,
                         probes.ofStrikes());
+        if (scenario.rules().settings().joinsDuringFaults()) {
+            cluster.allowJoinsDuringFaults();
+        }
         load = Load.of(scenario, cluster, recorder, clients, timetable, healing);
         if (scenario.spec().stopOnViolation()) {
             recorder.watchedBy(ViolationWatch.of(scenario, scheduler, this::endLoadOnViolation));
@@ -151,8 +154,10 @@ public final class Runner {
                         .thenCompose(chosen -> readiness.runOpeningOperations())
                         .thenCompose(opened -> readiness.awaitFirstAnswers())
                         .thenCompose(answered -> cluster.awaitStableStart())
-                        .thenCompose(
-                                stable -> trackSetup("the keys to be prepared", keys.prepare()))
+                        .thenCompose(stable ->
+                                trackSetup("the permanent learners", cluster.establishLearners()))
+                        .thenCompose(established ->
+                                trackSetup("the keys to be prepared", keys.prepare()))
                         .thenCompose(prepared ->
                                 trackSetup("the clients to connect", clients.openIfSlow()))
                         .thenCompose(opened ->
@@ -228,7 +233,7 @@ public final class Runner {
         if (stop.isCutShort()) {
             return completedFuture(null);
         }
-        return runLoadAndHeal(load, healing::run);
+        return runLoadAndHeal(load, () -> healing.run(key -> probes.runExam(key, load.strikes())));
     }
 
     /// Runs the plan's faults and the healing while the caller's own clients send the operations. Call it in place of [#start] and

@@ -14,6 +14,7 @@ public sealed interface Flaw
                 Fallback,
                 HalfQuorum,
                 LateCopy,
+                RoleFlaw,
                 SnapshotLoss {
     /// The listed mistake that the store makes; null if it makes one that no verdict claims to have tested.
     @Nullable Mistake mistake();
@@ -53,6 +54,9 @@ public sealed interface Flaw
         }
         if (name.startsWith(SnapshotLoss.PREFIX)) {
             return SnapshotLoss.named(name);
+        }
+        if (RoleFlaw.isNamed(name)) {
+            return RoleFlaw.valueOf(name);
         }
         return name.contains(",") ? Shortcut.named(name) : Mutant.valueOf(name);
     }

@@ -134,14 +134,16 @@ record MutantRun(Flaw mutant, String workload, String faults, Setting setting, l
 
     /// Makes the run with a load of two seconds and without the load's own operations, so that only probes can find a mutant.
     Judgement runOnlyProbes() {
-        return run(plan -> {
-            Scenario brief = plan.until(2_000_000_000L).withArrivals(List.of());
-            return new ProbePlanner(
-                            Goals.requesting(
-                                    requestedFaults(),
-                                    brief.withRules(brief.rules().with(ProbePlan.NONE))))
-                    .addProbes(FaultPace.USUAL, setting == Setting.FIXED_KEYS);
-        });
+        return run(this::keepOnlyProbes);
+    }
+
+    Scenario keepOnlyProbes(Scenario plan) {
+        Scenario brief = plan.until(2_000_000_000L).withArrivals(List.of());
+        return new ProbePlanner(
+                        Goals.requesting(
+                                requestedFaults(),
+                                brief.withRules(brief.rules().with(ProbePlan.NONE))))
+                .addProbes(FaultPace.USUAL, setting == Setting.FIXED_KEYS);
     }
 
     Judgement run() {
@@ -149,7 +151,11 @@ record MutantRun(Flaw mutant, String workload, String faults, Setting setting, l
     }
 
     Judgement run(UnaryOperator<Scenario> change) {
-        Scenario plan = change.apply(plan());
+        return runAndExtend(change.apply(plan()));
+    }
+
+    static Judgement runAndExtend(Scenario first) {
+        Scenario plan = first;
         for (int attempt = 0; ; attempt++) {
             RunRecord record = record(plan);
             Judgement judgement = new Judge().judge(record, BOUNDS);
@@ -164,6 +170,10 @@ record MutantRun(Flaw mutant, String workload, String faults, Setting setting, l
             }
             plan = extension.get().appendedTo(plan);
         }
+    }
+
+    static Judgement judge(Scenario plan) {
+        return new Judge().judge(record(plan), BOUNDS);
     }
 
     static RunRecord record(Scenario plan) {

@@ -17,6 +17,7 @@ import dev.ordeal.nemesis.system.Claims;
 import dev.ordeal.nemesis.system.Failover;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.Leadership;
+import dev.ordeal.nemesis.system.NodeRoles;
 import dev.ordeal.nemesis.system.NodeStatus;
 import dev.ordeal.nemesis.system.Placement;
 import dev.ordeal.nemesis.system.TestedSystem;
@@ -137,7 +138,7 @@ public class MutantStore implements SimulatedSystem, TestedSystem {
     }
 
     boolean mayLead(NodeId node) {
-        return true;
+        return NodeRoles.of(this, List.of(node)).mayLead(node);
     }
 
     @Override
@@ -164,11 +165,15 @@ public class MutantStore implements SimulatedSystem, TestedSystem {
         return new Nodes(
                 bug.map(Variant::ofBug).orElseGet(() -> Objects.requireNonNull(UNPLANTED.get())),
                 this::mayLead,
+                node -> NodeRoles.of(this, List.of(node)).votes(node),
                 new HashMap<>());
     }
 
     private record Nodes(
-            Variant variant, Predicate<NodeId> mayLead, Map<NodeId, List<Object>> journals)
+            Variant variant,
+            Predicate<NodeId> mayLead,
+            Predicate<NodeId> votes,
+            Map<NodeId, List<Object>> journals)
             implements Deployment, SimulatedClient {
         @Override
         public SimulatedNode start(Host host) throws IOException {
@@ -176,6 +181,7 @@ public class MutantStore implements SimulatedSystem, TestedSystem {
                     host,
                     variant,
                     mayLead.test(host.id()),
+                    votes,
                     journals.computeIfAbsent(host.id(), first -> new ArrayList<>()));
         }
 

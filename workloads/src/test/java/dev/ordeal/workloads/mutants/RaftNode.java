@@ -19,9 +19,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -82,6 +84,10 @@ final class RaftNode implements SimulatedNode {
     private final Host host;
     private final MutantStore.Variant variant;
     private final boolean mayLead;
+
+    /// False for a permanent learner.
+    private final Predicate<NodeId> isVoter;
+
     private final Mutant mutant;
 
     /// Null unless this node is a generated mutant.
@@ -121,6 +127,9 @@ final class RaftNode implements SimulatedNode {
     /// The length of the log at which the node stores its next [Checkpoint].
     private int checkpointDue = Integer.MAX_VALUE;
 
+    /// Whether the node has applied its own removal since it started.
+    private boolean wasRemoved;
+
     private long heardNanos;
     private long dueNanos;
     private long blockedUntilNanos = Long.MIN_VALUE;
@@ -128,11 +137,17 @@ final class RaftNode implements SimulatedNode {
     /// A leader continues the time of the last entry, because the monotonic clocks of two machines cannot be compared.
     private long logTimeOffset;
 
-    RaftNode(Host host, MutantStore.Variant variant, boolean mayLead, List<Object> records)
+    RaftNode(
+            Host host,
+            MutantStore.Variant variant,
+            boolean mayLead,
+            Predicate<NodeId> isVoter,
+            List<Object> records)
             throws IOException {
         this.host = host;
         this.variant = variant;
         this.mayLead = mayLead;
+        this.isVoter = isVoter;
         this.mutant = variant.flaw() instanceof Mutant written ? written : Mutant.NONE;
         this.shortcut =
                 variant.flaw() instanceof Shortcut generated && generated.isAt(host.id())
@@ -264,7 +279,9 @@ final class RaftNode implements SimulatedNode {
     }
 
     private void campaign() {
-        if (!mayLead || !members.listVoters().contains(host.id())) {
+        if (!mayLead
+                || (wasRemoved && variant.flaw() == RoleFlaw.READDED_NEVER_STANDS)
+                || !members.listVoters().contains(host.id())) {
             resetTimer();
             return;
         }
@@ -299,7 +316,11 @@ final class RaftNode implements SimulatedNode {
     private void countVote(NodeId voter, Reply reply) {
         boolean needsAll = has(Standstill.Cause.ELECTION_NEEDS_ALL) && !log.isEmpty();
         int neededVotes = needsAll ? host.peers().size() + 1 : countQuorum();
-        if (reply.isYes && votes.add(voter) && leader == null && votes.size() >= neededVotes) {
+        if (reply.isYes
+                && isVoter.test(voter)
+                && votes.add(voter)
+                && leader == null
+                && votes.size() >= neededVotes) {
             leader = host.id();
             matched.clear();
             host.peers().forEach(peer -> next.put(peer.node(), log.size()));
@@ -311,7 +332,7 @@ final class RaftNode implements SimulatedNode {
     }
 
     private int countQuorum() {
-        int nodes = host.peers().size() + 1;
+        int nodes = 1 + (int) host.peers().stream().map(Host.Peer::node).filter(isVoter).count();
         return variant.flaw() instanceof HalfQuorum ? nodes / 2 : nodes / 2 + 1;
     }
 
@@ -342,7 +363,11 @@ final class RaftNode implements SimulatedNode {
 
     private void advanceCommit() {
         List<Integer> lengths = new ArrayList<>(List.of(log.size()));
-        host.peers().forEach(peer -> lengths.add(matched.getOrDefault(peer.node(), 0)));
+        host.peers().stream()
+                .map(Host.Peer::node)
+                .filter(peer ->
+                        isVoter.test(peer) || variant.flaw() == RoleFlaw.LEARNER_ACKNOWLEDGES)
+                .forEach(peer -> lengths.add(matched.getOrDefault(peer, 0)));
         lengths.sort(null);
         int stored = lengths.get(lengths.size() - countQuorum());
         if (leads() && termAt(stored) == vote.term) {
@@ -353,6 +378,7 @@ final class RaftNode implements SimulatedNode {
     private void applyUpTo(int length) {
         while (commit < length) {
             Entry entry = log.get(commit++);
+            wasRemoved |= commit > replayed && new Change.Remove(host.id()).equals(entry.change);
             Optional<Completion> outcome = apply(entry);
             Waiting client = waiting.remove(commit);
             if (client != null && client.entry.equals(entry) && outcome.isPresent()) {
@@ -689,6 +715,10 @@ final class RaftNode implements SimulatedNode {
 
     @Override
     public NodeStatus status() {
+        SortedSet<NodeId> voters = members.listVoters();
+        SortedSet<NodeId> learners = new TreeSet<>(voters);
+        learners.removeIf(isVoter);
+        voters.removeAll(learners);
         return new NodeStatus(
                 host.id(),
                 1,
@@ -699,8 +729,8 @@ final class RaftNode implements SimulatedNode {
                 commit,
                 log.size(),
                 "",
-                members.listVoters(),
-                new TreeSet<>(),
+                voters,
+                learners,
                 false);
     }
 

@@ -108,13 +108,15 @@ public final class Clients implements AutoCloseable {
                         recorder.leaseProbe,
                         scenario.plan().episodes(),
                         spec.clients() - SpareClients.removedFrom(scenario).clients(),
-                        scenario.settlesFinalReads(),
+                        scenario.settlesFinalReads() || scenario.exam().isPresent(),
                         scenario.rules().probes().sendsProbes());
         Clients clients = new Clients(spec, cluster, recorder, pool);
         int valueBytes = scenario.rules().settings().valueBytes();
         clients.padding = valueBytes == 0 ? null : new Padding(valueBytes);
         clients.changedKeys =
-                scenario.rules().probes().sendsProbes() ? new LinkedHashSet<>() : null;
+                scenario.rules().probes().sendsProbes() || scenario.exam().isPresent()
+                        ? new LinkedHashSet<>()
+                        : null;
         return clients;
     }
 
@@ -210,13 +212,17 @@ public final class Clients implements AutoCloseable {
 
     private void noteChange(Call call) {
         lastWriter = call.slot.node();
+        // One of the user's own operations may need no other node.
+        if (spec.workload().own().isEmpty()) {
+            cluster.noteWrite(call.slot.node(), call.beganNanos);
+        }
         if (changedKeys != null && recorder.recordsOperations()) {
             spec.workload().keys(call.operation).forEach(changedKeys::addLast);
         }
     }
 
     /// Lists the keys on which the history has an acknowledged change, the most recently changed last. It is empty unless the plan
-    /// has probes.
+    /// has probes or an exam.
     public List<String> listChangedKeys() {
         return changedKeys == null ? List.of() : List.copyOf(changedKeys);
     }

@@ -10,8 +10,10 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Breach;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.Scheduler;
+import dev.ordeal.nemesis.cluster.Wait;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.system.NodeStatus;
+import dev.ordeal.workloads.plan.LoadPlan;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
@@ -88,6 +90,9 @@ public final class Healing {
 
     /// Final reads of the keys that only episodes or extensions of the load use.
     private final Set<Operation> moreReads = new LinkedHashSet<>();
+
+    /// The number of values that the waits for followers have written.
+    private int usedValues;
 
     public Healing(
             Scenario scenario,
@@ -171,19 +176,42 @@ public final class Healing {
 
     /// Waits for the cluster to answer, makes the final reads, and waits for the nodes to agree. Call it when all faults are lifted
     /// and all nodes have been restarted.
-    public CompletableFuture<Void> run() {
+    ///
+    /// @param exam gets a key that has been changed after healing, and completes with whether it has injected further faults
+    public CompletableFuture<Void> run(Function<String, CompletableFuture<Boolean>> exam) {
         CompletableFuture<Void> reads =
                 scenario.endsWithLoad()
                         ? skipReads()
-                        : awaitProgress()
-                                .thenCompose(healed -> awaitFollowers())
-                                .thenCompose(caughtUp -> settleAndRead());
+                        : awaitRecovery()
+                                .thenCompose(hasRecovered -> examineIf(hasRecovered, exam))
+                                .thenCompose(examined -> settleAndRead());
         return reads.thenCompose(read -> awaitStuckOperations(ProgressProbes::probeKeys))
                 .thenCompose(read ->
                         track(
                                 "the nodes to agree",
                                 awaitAgreement(scheduler.nanos() + healingNanos)))
                 .thenCompose(agreed -> awaitNodeRecords());
+    }
+
+    /// Completes with whether the cluster has answered, and its followers have caught up.
+    private CompletableFuture<Boolean> awaitRecovery() {
+        return awaitProgress()
+                .thenCompose(
+                        answered -> awaitFollowers().thenApply(caughtUp -> answered && caughtUp));
+    }
+
+    /// Only a cluster that has recovered gets its exam, because a new leader might repair what has kept it from that.
+    private CompletableFuture<Boolean> examineIf(
+            boolean hasRecovered, Function<String, CompletableFuture<Boolean>> exam) {
+        String key = readiness.changedKey().orElse(null);
+        if (!hasRecovered || key == null || scenario.exam().isEmpty()) {
+            return completedFuture(false);
+        }
+        addFinalReadsOf(key);
+        return readiness
+                .waits()
+                .track("the exam", Wait.NO_LIMIT, exam.apply(key))
+                .thenCompose(hasStruck -> hasStruck ? awaitRecovery() : completedFuture(false));
     }
 
     /// Gives nodes that record their applied entries the time to write them out. A node that has only just caught up reports that in its
@@ -200,7 +228,7 @@ public final class Healing {
         }
     }
 
-    private CompletableFuture<Void> awaitProgress() {
+    private CompletableFuture<Boolean> awaitProgress() {
         if (scenario.checks().contains(DescribedWorkload.PROGRESS_CHECK)
                 && workload instanceof DescribedWorkload described) {
             probes =
@@ -215,8 +243,9 @@ public final class Healing {
         return track("the healed cluster to answer", readiness.awaitAnswers(newAnswerLimit()))
                 .thenCompose(answered ->
                         answered
-                                ? completedFuture(null)
-                                : awaitStuckOperations(ProgressProbes::awaitKinds));
+                                ? completedFuture(true)
+                                : awaitStuckOperations(ProgressProbes::awaitKinds)
+                                        .thenApply(over -> false));
     }
 
     /// Gives the operations of an application more time to work again, if the run checks their progress.
@@ -231,16 +260,22 @@ public final class Healing {
                 .track("failing operations to work again", limitNanos, wait.apply(probes));
     }
 
-    /// Waits until the followers have caught up with the change made after the load, if the run needs that.
-    private CompletableFuture<Void> awaitFollowers() {
+    /// Waits until the followers have caught up with the change made after the load, if the run needs that. Completes with false if the time is over first.
+    private CompletableFuture<Boolean> awaitFollowers() {
         String key = readiness.changedKey().orElse(null);
         if (key == null || !CatchUp.isNeeded(scenario, cluster)) {
-            return completedFuture(null);
+            return completedFuture(true);
         }
         addFinalReadsOf(key);
         return track(
                 "the followers to catch up",
-                new CatchUp(workload, cluster, clients, key, this::hasFailedForGood)
+                new CatchUp(
+                                workload,
+                                cluster,
+                                clients,
+                                key,
+                                () -> LoadPlan.valueAfterHealing(usedValues++),
+                                this::hasFailedForGood)
                         .run(healingNanos));
     }
 
@@ -412,7 +447,7 @@ public final class Healing {
                 || !scenario.plan().needs(Control.MEMBERSHIP)) {
             return Set.of();
         }
-        Set<NodeId> nonVoters = new TreeSet<>(cluster.nodes());
+        Set<NodeId> nonVoters = new TreeSet<>(cluster.roles().selectVoters(cluster.nodes()));
         nonVoters.removeAll(cluster.lost());
         nonVoters.removeIf(it -> nodes.stream().allMatch(node -> node.voters().contains(it)));
         return Collections.unmodifiableSet(nonVoters);

@@ -8,12 +8,12 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.workloads.run.control.LoadTime;
 import dev.ordeal.workloads.run.keys.RunKeys;
 import dev.ordeal.workloads.run.probes.MajorityChanges.Change;
-import dev.ordeal.workloads.workload.Mistakes;
 import dev.ordeal.workloads.workload.ProbeRound;
 import dev.ordeal.workloads.workload.ProbeRound.StaleCase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 /// entry that the node skips shows. A run without fresh keys sends the writes that fill the log to one spare key.
 final class CatchUpChanges {
     private final ProbeCalls calls;
-    private final PreparedRounds rounds;
+    private final MajorityWait majority;
     private final ProbeRound round;
     private final LoadTime load;
     private final LongSupplier patienceNanos;
@@ -41,7 +41,7 @@ final class CatchUpChanges {
             long delayNanos) {
         this.fillFromNanos = load.nanos() + delayNanos;
         this.calls = calls;
-        this.rounds = rounds;
+        this.majority = new MajorityWait(calls, rounds, load);
         this.round = round;
         this.load = load;
         this.patienceNanos = patienceNanos;
@@ -56,7 +56,7 @@ final class CatchUpChanges {
         round.changeCases()
                 .forEach(each ->
                         cases.add(new StaleCase(List.of(), each.change(), change -> List.of())));
-        return send(nodes, cases, changes)
+        return majority.send(nodes, cases, newLimit(), changes)
                 .thenCompose(isServed ->
                         isServed
                                 ? beforeFill
@@ -68,8 +68,7 @@ final class CatchUpChanges {
 
     /// Changes the spare key at one of these nodes, and completes with whether one answered.
     CompletableFuture<Boolean> changeSpareKeyAt(List<NodeId> nodes) {
-        StaleCase write = new StaleCase(List.of(), () -> drawChange(spare), change -> List.of());
-        return send(nodes, List.of(write), new ArrayList<>());
+        return majority.change(spare.name(), nodes, newLimit());
     }
 
     /// Makes one more change that nothing overwrites. It is the first entry after a snapshot that has all the others.
@@ -83,10 +82,8 @@ final class CatchUpChanges {
         return calls.workload.change(key.name(), calls.takeValue());
     }
 
-    private CompletableFuture<Boolean> send(
-            List<NodeId> nodes, List<StaleCase> cases, List<Change> sent) {
-        return new MajorityWait(calls, rounds, load)
-                .send(nodes, cases, calls.polling.patience(patienceNanos.getAsLong()), sent);
+    private LongPredicate newLimit() {
+        return calls.polling.patience(patienceNanos.getAsLong());
     }
 
     private CompletableFuture<Void> fillLog() {
@@ -120,15 +117,12 @@ final class CatchUpChanges {
                 .toList();
     }
 
-    /// Plans the operations that show the state of a key. A queue has no read, so it gets a dequeue.
+    /// Plans the operations that show the state of a key.
     List<Operation> planReads(String key) {
-        Operation change =
-                listAnswered().reversed().stream()
-                        .filter(answered -> calls.workload.keys(answered).contains(key))
-                        .findFirst()
-                        .orElseGet(() -> calls.workload.change(key, calls.takeValue()));
-        List<Operation> reads =
-                Mistakes.planReadBack(calls.workload, change, key, calls::takeValue);
-        return reads.isEmpty() ? calls.workload.read(key).stream().toList() : reads;
+        return listAnswered().reversed().stream()
+                .filter(answered -> calls.workload.keys(answered).contains(key))
+                .findFirst()
+                .map(change -> calls.planReads(key, change))
+                .orElseGet(() -> calls.planReads(key));
     }
 }

@@ -108,6 +108,7 @@ final class CatchUpProbe {
         Collections.rotate(candidates, -Math.floorMod(spec.seed(), candidates.size()));
         candidates.remove(leader);
         candidates.add(leader);
+        candidates.removeIf(node -> !cluster.roles().mayLead(node));
         return candidates.stream()
                 .flatMap(node ->
                         absences
@@ -154,7 +155,14 @@ final class CatchUpProbe {
                         absences,
                         countTakeovers(),
                         planner.killsAllNodes());
-        return new Promotion(cluster, calls, strikes, load, means, awaitWrite);
+        return new Promotion(
+                cluster,
+                calls,
+                strikes,
+                load,
+                cluster.roles().selectVoters(cluster.nodes()),
+                means,
+                awaitWrite);
     }
 
     /// The probe at one strike.

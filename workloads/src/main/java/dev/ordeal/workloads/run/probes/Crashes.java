@@ -156,7 +156,7 @@ final class Crashes {
                 lateNodes = List.of(current);
                 return completedFuture(null);
             }
-            List<NodeId> followers = new ArrayList<>(cluster.nodes());
+            List<NodeId> followers = new ArrayList<>(cluster.roles().selectVoters(cluster.nodes()));
             followers.remove(current);
             int half = followers.size() / 2;
             lateNodes = followers.subList(half, followers.size());
@@ -214,7 +214,7 @@ final class Crashes {
                 return lift(early).thenCompose(lifted -> turn.finish(sent));
             }
             LongPredicate isOver = calls.polling.patience(isolations.computePatienceNanos());
-            CompletableFuture<Boolean> read = turn.readBack(sent, isOver.or(now -> load.isOver()));
+            CompletableFuture<Boolean> read = calls.readBack(sent, isOver.or(now -> load.isOver()));
             CompletableFuture<Void> returned =
                     read.thenCompose(isRead -> awaitWrite(isOver))
                             .thenCompose(served -> lift(late));

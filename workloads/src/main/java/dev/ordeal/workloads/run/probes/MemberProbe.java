@@ -30,7 +30,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /// Removes a follower and adds it again, and tests each of the two changes:
 ///
@@ -79,13 +78,11 @@ final class MemberProbe {
     /// that node gets the time to try.
     private final long quietNanos;
 
-    /// In the order in which they are chosen as followers, which begins with the next node for the next seed.
+    /// The voters, in the order in which they are chosen as followers, which begins with the next node for the next seed.
     private final List<NodeId> nodes;
 
     /// False once a node has caught up without a snapshot, as it would do again.
     private boolean maySendSnapshot = true;
-
-    private @Nullable CompletableFuture<Void> done;
 
     MemberProbe(
             ProbePlanner planner,
@@ -110,19 +107,15 @@ final class MemberProbe {
         // violation.
         long patienceNanos = isPromised ? spec.cluster().computeStallNanos() : Reach.FAILOVER_NANOS;
         this.lists = new MemberLists(cluster, calls, spare, load, patienceNanos);
-        this.nodes = new ArrayList<>(cluster.clientNodes());
+        this.nodes = new ArrayList<>(cluster.roles().selectVoters(cluster.clientNodes()));
         Collections.rotate(nodes, -Math.floorMod(spec.seed(), nodes.size()));
     }
 
-    /// Begins the probe, unless an earlier call has. Completes when all its strikes are lifted.
-    CompletableFuture<Void> runOnce() {
-        if (done == null) {
-            done = members.hasProbe() ? run() : completedFuture(null);
+    /// Completes when all its strikes are lifted.
+    CompletableFuture<Void> run() {
+        if (!members.hasProbe()) {
+            return completedFuture(null);
         }
-        return done;
-    }
-
-    private CompletableFuture<Void> run() {
         var formed = lists.await(status -> status.voters().containsAll(nodes), COMMIT_NANOS);
         var added = then(formed, this::removeAndAdd);
         return then(added, this::removeAndRestartAtOnce).thenAccept(leader -> {});

@@ -19,7 +19,9 @@ import dev.ordeal.workloads.workload.ProbeRound;
 import dev.ordeal.workloads.workload.Workload;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -188,6 +190,47 @@ final class ProbeCalls {
         return allInTurn(
                 operations,
                 operation -> send(node, operation).thenApply(Completion.Ok.class::isInstance));
+    }
+
+    /// Reads the keys of these changes, and completes with whether all were answered in time.
+    CompletableFuture<Boolean> readBack(List<Operation> changes, LongPredicate isOver) {
+        changes.forEach(keys::requireFinalRead);
+        Map<String, Operation> lastByKey = new LinkedHashMap<>();
+        for (Operation change : changes) {
+            workload.keys(change).forEach(key -> lastByKey.put(key, change));
+        }
+        return allInTurn(
+                List.copyOf(lastByKey.entrySet()),
+                last -> readBack(last.getKey(), last.getValue(), isOver));
+    }
+
+    /// Reads a key at one node after the other, and completes with whether one answered in time.
+    private CompletableFuture<Boolean> readBack(
+            String key, Operation change, LongPredicate isOver) {
+        return tryNodes(
+                        isOver,
+                        node ->
+                                sendInTurn(
+                                        node,
+                                        Mistakes.planReadBack(
+                                                workload, change, key, this::takeValue)))
+                .thenApply(isAnswered -> {
+                    if (isAnswered) {
+                        keys.noteReadBack(key);
+                    }
+                    return isAnswered;
+                });
+    }
+
+    /// Plans the operations that show the state of a key, without knowing how it was changed.
+    List<Operation> planReads(String key) {
+        return planReads(key, workload.change(key, takeValue()));
+    }
+
+    /// Plans the operations that show the state of a key after this change. A queue has no read, so it gets a dequeue.
+    List<Operation> planReads(String key, Operation change) {
+        List<Operation> reads = Mistakes.planReadBack(workload, change, key, this::takeValue);
+        return reads.isEmpty() ? workload.read(key).stream().toList() : reads;
     }
 
     /// Runs a step for one element after the other, until one fails. Completes with whether none did.

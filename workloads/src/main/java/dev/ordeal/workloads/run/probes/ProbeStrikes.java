@@ -35,15 +35,17 @@ final class ProbeStrikes {
     private final ClusterKind kind;
     private final LoadTime load;
     private final List<Fault> faults;
-    private int lastId;
+    private final int firstId;
 
+    /// @param load lifts all strikes when it is over
     ProbeStrikes(Scenario scenario, Cluster cluster, Recorder recorder, LoadTime load) {
         this.cluster = cluster;
         this.recorder = recorder;
         this.kind = scenario.spec().cluster();
         this.load = load;
         this.faults = scenario.spec().faults();
-        this.lastId = scenario.strikes().stream().mapToInt(Strike::id).max().orElse(0) + ID_GAP;
+        this.firstId =
+                1 + scenario.strikes().stream().mapToInt(Strike::id).max().orElse(0) + ID_GAP;
     }
 
     /// A strike that has begun. It stays in force until it is lifted, or the load is over.
@@ -78,7 +80,15 @@ final class ProbeStrikes {
 
     /// @param checkDue completes when the effect of the fault may be checked
     Running begin(Fault fault, Course course, CompletableFuture<Void> checkDue) {
-        Strike strike = new Strike(++lastId, 0, MAX_NANOS, fault, 0, course, null);
+        Strike strike =
+                new Strike(
+                        firstId + recorder.countStrikesForProbes(),
+                        0,
+                        MAX_NANOS,
+                        fault,
+                        0,
+                        course,
+                        null);
         recorder.markAsForProbe(strike);
         CompletableFuture<Void> over = load.over().copy();
         Strikes strikes =

@@ -10,10 +10,7 @@ import dev.ordeal.workloads.plan.ProbePlan;
 import dev.ordeal.workloads.run.clients.RecoveryWait;
 import dev.ordeal.workloads.run.control.LoadTime;
 import dev.ordeal.workloads.run.recording.Recorder;
-import dev.ordeal.workloads.workload.Mistakes;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongPredicate;
@@ -151,7 +148,7 @@ final class ProbeTurns {
             calls.keys.borrowed.pauseLoad(false);
             LongPredicate isOver = newRecoveryLimit();
             CompletableFuture<Void> recovered =
-                    readBack(changes, isOver)
+                    calls.readBack(changes, isOver)
                             .thenCompose(read -> {
                                 calls.keys.borrowed.release();
                                 prepareFreshKeys(isOver);
@@ -165,36 +162,6 @@ final class ProbeTurns {
                                     "the reads after the fault", Reach.FAILOVER_NANOS, recovered),
                             load)
                     : completedFuture(null);
-        }
-
-        /// Reads the keys of these changes, and completes with whether all were answered in time.
-        CompletableFuture<Boolean> readBack(List<Operation> changes, LongPredicate isOver) {
-            changes.forEach(calls.keys::requireFinalRead);
-            Map<String, Operation> lastByKey = new LinkedHashMap<>();
-            for (Operation change : changes) {
-                calls.workload.keys(change).forEach(key -> lastByKey.put(key, change));
-            }
-            return ProbeCalls.allInTurn(
-                    List.copyOf(lastByKey.entrySet()),
-                    last -> readBack(last.getKey(), last.getValue(), isOver));
-        }
-
-        /// Reads a key at one node after the other, and completes with whether one answered in time.
-        private CompletableFuture<Boolean> readBack(
-                String key, Operation change, LongPredicate isOver) {
-            return calls.tryNodes(
-                            isOver,
-                            node ->
-                                    calls.sendInTurn(
-                                            node,
-                                            Mistakes.planReadBack(
-                                                    calls.workload, change, key, calls::takeValue)))
-                    .thenApply(isAnswered -> {
-                        if (isAnswered) {
-                            calls.keys.noteReadBack(key);
-                        }
-                        return isAnswered;
-                    });
         }
     }
 }

@@ -3,6 +3,8 @@ package dev.ordeal.workloads.run.probes;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.nemesis.cluster.Cluster;
+import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.workloads.plan.ExamPlan;
 import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.clients.Clients;
@@ -12,10 +14,12 @@ import dev.ordeal.workloads.run.control.RunStop;
 import dev.ordeal.workloads.run.keys.RunKeys;
 import dev.ordeal.workloads.run.recording.Recorder;
 import dev.ordeal.workloads.run.strikes.StrikeProber;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// The probes that the [plan][dev.ordeal.workloads.plan.ProbePlan] of a run asks for: the [StartProbe] and the [StrikeProbes].
+/// The probes that the [plan][dev.ordeal.workloads.plan.ProbePlan] of a run asks for: the [StartProbe], the [StrikeProbes] and the [Exam].
 public final class Probes {
     /// Null if the plan has no probes.
     private @Nullable StartProbe start;
@@ -25,6 +29,9 @@ public final class Probes {
     /// Null unless its strikes have probes.
     private @Nullable StrikeProbes strikes;
 
+    /// Makes the exam for the key that gets its writes; null if the plan has none.
+    private @Nullable Function<String, Exam> newExam;
+
     public Probes(
             Scenario scenario,
             Cluster cluster,
@@ -33,10 +40,17 @@ public final class Probes {
             RunKeys keys,
             RecoveryWait recovery,
             RunStop stop) {
+        ProbeCalls calls = new ProbeCalls(scenario.spec(), cluster, clients, keys);
+        ExamPlan exam = scenario.rules().probes().exam();
+        if (exam != null) {
+            LoadTime time = new LoadTime(cluster.scheduler(), new CompletableFuture<>());
+            stop.onEarlyEnd(() -> time.over().complete(null));
+            ProbeStrikes ofExam = new ProbeStrikes(scenario, cluster, recorder, time);
+            newExam = key -> new Exam(exam, scenario.spec(), cluster, calls, ofExam, time, key);
+        }
         if (!scenario.rules().probes().sendsProbes()) {
             return;
         }
-        ProbeCalls calls = new ProbeCalls(scenario.spec(), cluster, clients, keys);
         ProbePlanner planner = new ProbePlanner(scenario);
         start = new StartProbe(calls, scenario.spec().lacking());
         LoadTime load = new LoadTime(cluster.scheduler(), stop.loadOver());
@@ -59,6 +73,14 @@ public final class Probes {
                 .thenCompose(
                         probed -> retries == null ? completedFuture(null) : retries.runBeforeLoad())
                 .thenCompose(probed -> strikes == null ? completedFuture(null) : strikes.prepare());
+    }
+
+    /// Runs the exam of the healed cluster, and completes with whether there was one.
+    ///
+    /// @param key one that has been changed after healing
+    /// @param made the strikes of the load, with their nodes
+    public CompletableFuture<Boolean> runExam(String key, List<Strike> made) {
+        return newExam == null ? completedFuture(false) : newExam.apply(key).run(made);
     }
 
     public StrikeProber ofStrikes() {

@@ -20,14 +20,16 @@ import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /// Makes a node the leader: by a transfer of leadership if the system has one and allows it, and otherwise by a [Takeover] with the requested faults.
-/// Each step waits for an acknowledged write, so it does not depend on the system's timeouts.
+/// Each step waits for an acknowledged write, so it does not depend on the system's timeouts. The [CatchUpProbe] and the [Exam] share it.
 ///
+/// @param voters the nodes that count for a majority
 /// @param awaitWrite makes a change at one of the given nodes, and completes with whether one answered in time
 record Promotion(
         Cluster cluster,
         ProbeCalls calls,
         ProbeStrikes strikes,
         LoadTime load,
+        List<NodeId> voters,
         Promotion.Means means,
         Function<List<NodeId>, CompletableFuture<Boolean>> awaitWrite) {
     /// A transfer may have to wait until its target has reconnected and caught up.
@@ -107,9 +109,10 @@ record Promotion(
     /// @param leader the node that leads or, if that is unknown, has last acknowledged a change
     private CompletableFuture<Result> attemptTakeover(
             NodeId node, NodeId leader, Supplier<CompletableFuture<Void>> task) {
-        List<NodeId> order = new ArrayList<>(cluster.nodes());
-        order.remove(leader);
-        order.add(leader);
+        List<NodeId> order = new ArrayList<>(voters);
+        if (order.remove(leader)) {
+            order.add(leader);
+        }
         order.remove(node);
         order.addFirst(node);
         List<Absence> leftBehind = aimAtEach(Takeover.selectLeftBehind(order), leader);

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /// Gives a probe to each strike that isolates a node or crashes all of them, and to the one after which a node must catch up, one probe at a time. Most probes take what time their
 /// strike leaves them. A [held strike][ProbePlan#heldStrikes] waits for its probe instead, and the following strikes wait for it.
@@ -43,9 +44,13 @@ final class StrikeProbes implements StrikeProber {
     private final ServiceProbes service;
     private final RetryProbe retries;
     private final MemberProbe members;
+    private final LearnerProbe learners;
     private final StrikeQueue queue = new StrikeQueue();
     private final Recorder recorder;
     private ProbePlan plan;
+
+    /// Completes when the probes are over that come before all strikes; null until they begin.
+    private @Nullable CompletableFuture<Void> ofMembers;
 
     /// The ids of the held strikes that are in the plan and not over.
     private final Set<Integer> pending = new HashSet<>();
@@ -75,6 +80,8 @@ final class StrikeProbes implements StrikeProber {
         this.isolations =
                 new Isolations(
                         scenario, planner, cluster, recorder, calls, recovery, load, strikes);
+        this.learners =
+                new LearnerProbe(planner.planMembers(), cluster, calls, strikes, isolations, load);
         this.crashes =
                 new Crashes(
                         planner.planHardestCases(),
@@ -146,8 +153,10 @@ final class StrikeProbes implements StrikeProber {
 
     @Override
     public CompletableFuture<Void> awaitTurn(Strike strike) {
-        return recovery.delayStrikesUntil(members.runOnce(), load)
-                .thenCompose(done -> awaitQueue(strike));
+        if (ofMembers == null) {
+            ofMembers = members.run().thenCompose(probed -> learners.run());
+        }
+        return recovery.delayStrikesUntil(ofMembers, load).thenCompose(done -> awaitQueue(strike));
     }
 
     private CompletableFuture<Void> awaitQueue(Strike strike) {

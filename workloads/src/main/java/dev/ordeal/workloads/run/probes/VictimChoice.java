@@ -4,6 +4,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Disruptions;
+import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.RunSpec;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +21,7 @@ final class VictimChoice {
     private final ProbeCalls calls;
     private final boolean knowsLeader;
 
-    /// The nodes in the order in which they are isolated as followers. It begins with the next node for the next seed, so that a
+    /// The voters in the order in which they are isolated as followers. It begins with the next node for the next seed, so that a
     /// series of seeds finds a mistake that only one node makes.
     private final List<NodeId> followerOrder;
 
@@ -54,7 +55,8 @@ final class VictimChoice {
         this.calls = calls;
         this.knowsLeader = knowsLeader;
         this.hasFixedLeader = hasFixedLeader;
-        followerOrder = new ArrayList<>(spec.services().clientNodes());
+        followerOrder =
+                new ArrayList<>(Goals.findRoles(spec).selectVoters(spec.services().clientNodes()));
         Collections.rotate(followerOrder, -Math.floorMod(spec.seed(), followerOrder.size()));
     }
 

@@ -455,6 +455,10 @@ public final class Recorder {
         strikesForProbes.add(strike.id());
     }
 
+    public int countStrikesForProbes() {
+        return strikesForProbes.size();
+    }
+
     private NemesisEvent.FaultRef identify(Strike strike) {
         return strikesForProbes.contains(strike.id()) ? fault(strike).forProbe() : fault(strike);
     }

@@ -7,7 +7,6 @@ import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.system.OwnLoad;
-import dev.ordeal.workloads.plan.LoadPlan;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.clients.Clients;
 import dev.ordeal.workloads.run.control.Polling;
@@ -16,6 +15,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /// Waits until the log of each node shows an entry that is at least as new as any that was applied when the wait began.
 /// Meanwhile it keeps writing: a node that has installed a snapshot logs nothing until the next entry, and buffered output
@@ -33,24 +33,28 @@ public final class CatchUp {
     private final Cluster cluster;
     private final Clients clients;
     private final String key;
+    private final Supplier<String> values;
     private final Predicate<NodeId> isFailed;
     private int writes;
     private int client;
     private long nextWriteNanos;
 
     /// @param key one that was changed after healing, so that further writes hide no loss
+    /// @param values gives one that no other operation of the run has
     /// @param isFailed whether a node has failed for good, so that it is not awaited
     public CatchUp(
             Workload workload,
             Cluster cluster,
             Clients clients,
             String key,
+            Supplier<String> values,
             Predicate<NodeId> isFailed) {
         this.isFailed = isFailed;
         this.workload = workload;
         this.cluster = cluster;
         this.clients = clients;
         this.key = key;
+        this.values = values;
     }
 
     public static boolean isNeeded(Scenario scenario, Cluster cluster) {
@@ -60,15 +64,15 @@ public final class CatchUp {
                         .anyMatch(check -> scenario.roleOf(check) == CheckRole.PROGRESS);
     }
 
-    public CompletableFuture<Void> run(long boundNanos) {
+    /// Completes with false if the time is over first.
+    public CompletableFuture<Boolean> run(long boundNanos) {
         Polling polling = new Polling(cluster.scheduler());
         return cluster.lookAtNodes()
                 .thenCompose(looked -> {
                     long target = indexes().getMax();
                     nextWriteNanos = cluster.scheduler().nanos() + FIRST_WAIT_NANOS;
                     return polling.until(polling.patience(boundNanos), () -> advance(target));
-                })
-                .thenAccept(over -> {});
+                });
     }
 
     /// Returns true when the nodes have caught up, or writes have turned out not to reach the logs.
@@ -87,7 +91,8 @@ public final class CatchUp {
 
     /// Stays with a client as long as its node accepts writes.
     private void write() {
-        Operation change = workload.change(key, LoadPlan.valueAfterHealing(writes++));
+        writes++;
+        Operation change = workload.change(key, values.get());
         clients.free(client, change)
                 .ifPresentOrElse(
                         slot ->
