@@ -74,10 +74,9 @@ public record HealthyQuorum(
         // A node whose role is in doubt is not counted on, but against the members if it is away.
         int absentVoters =
                 voters.list(node -> mayVote(node, voters) && !connected.contains(node)).size();
-        boolean needsMoreThanMajority = promise.quorum() > promise.countVoters() / 2 + 1;
         boolean isPromised =
                 members.size() > absentVoters
-                        && (!needsMoreThanMajority || members.size() >= promise.quorum());
+                        && (!promise.needsMoreThanMajority() || members.size() >= promise.quorum());
         return isPromised
                 ? Optional.of(new HealthyQuorum(members, reachable, others))
                 : Optional.empty();

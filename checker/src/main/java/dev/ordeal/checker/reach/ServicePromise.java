@@ -35,6 +35,10 @@ public record ServicePromise(
         return nodes.size() - learners.size();
     }
 
+    public boolean needsMoreThanMajority() {
+        return quorum > countVoters() / 2 + 1;
+    }
+
     /// Whether the other nodes are a quorum while one is away.
     public boolean canSpareNode() {
         return quorum < countVoters();

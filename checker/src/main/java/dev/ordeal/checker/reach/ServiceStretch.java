@@ -1,7 +1,7 @@
 package dev.ordeal.checker.reach;
 
+import dev.ordeal.checker.events.ExamBegan;
 import dev.ordeal.checker.history.History;
-import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
@@ -25,7 +25,8 @@ public record ServiceStretch(long fromNanos, long toNanos, HealthyQuorum quorum)
             return List.of();
         }
         Voters voters = new Voters(promise, history.nemesis());
-        long endNanos = Math.min(findEndOfFaults(history), history.endNanos());
+        RunPhase afterFaults = ExamBegan.in(history).isPresent() ? RunPhase.FINAL : RunPhase.HEAL;
+        long endNanos = Math.min(history.enteredNanos(afterFaults), history.endNanos());
         long beginNanos = Math.min(history.enteredNanos(RunPhase.LOAD), endNanos);
         NavigableSet<Long> changes = disturbances.listChanges();
         changes.addAll(voters.listChanges());
@@ -45,16 +46,6 @@ public record ServiceStretch(long fromNanos, long toNanos, HealthyQuorum quorum)
                             stretches.add(new ServiceStretch(fromNanos, toNanos, quorum)));
         }
         return List.copyOf(stretches);
-    }
-
-    /// Finds the end of the load or, if a probe has injected faults after that, the beginning of the final reads.
-    private static long findEndOfFaults(History history) {
-        long healNanos = history.enteredNanos(RunPhase.HEAL);
-        boolean hasExam =
-                history.nemesis(FaultInjected.class)
-                        .anyMatch(struck ->
-                                struck.fault().isForProbe() && struck.timeNanos() > healNanos);
-        return hasExam ? history.enteredNanos(RunPhase.FINAL) : healNanos;
     }
 
     private static boolean hasAcknowledgedWrite(History history, long fromNanos, long toNanos) {

@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.fault.Power;
 import dev.ordeal.nemesis.fault.Target;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,13 @@ public record ExamPlan(
     /// Returns the same exam, which is repeated after a restart if one of these faults allows that.
     public ExamPlan repeatedAfterRestart(List<Fault> allowed) {
         return new ExamPlan(node, absence, selectFirst(RESTARTS, allowed).orElse(null));
+    }
+
+    /// Returns the part of the exam that needs only such faults; empty if there is none.
+    public Optional<ExamPlan> keepOnly(Predicate<Fault> isAllowed) {
+        Fault kept = restart != null && isAllowed.test(restart) ? restart : null;
+        return Optional.of(new ExamPlan(node, absence, kept))
+                .filter(any -> isAllowed.test(absence));
     }
 
     private static Optional<Fault> selectFirst(List<Fault> ranked, List<Fault> allowed) {

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.run.probes;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.ordeal.checker.events.ExamBegan;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Control;
@@ -15,6 +16,7 @@ import dev.ordeal.workloads.plan.ExamPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.run.control.LoadTime;
 import dev.ordeal.workloads.run.probes.ProbeStrikes.Running;
+import dev.ordeal.workloads.run.recording.Recorder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -38,6 +40,7 @@ final class Exam {
     private final ExamPlan plan;
     private final RunSpec spec;
     private final Cluster cluster;
+    private final Recorder recorder;
     private final ProbeCalls calls;
     private final ProbeStrikes strikes;
     private final LoadTime time;
@@ -52,6 +55,7 @@ final class Exam {
             ExamPlan plan,
             RunSpec spec,
             Cluster cluster,
+            Recorder recorder,
             ProbeCalls calls,
             ProbeStrikes strikes,
             LoadTime time,
@@ -59,6 +63,7 @@ final class Exam {
         this.plan = plan;
         this.spec = spec;
         this.cluster = cluster;
+        this.recorder = recorder;
         this.calls = calls;
         this.strikes = strikes;
         this.time = time;
@@ -116,7 +121,13 @@ final class Exam {
                 .filter(node -> injections.stream().anyMatch(it -> it.touched().contains(node)))
                 .min(
                         Comparator.comparing(
-                                node -> injections.stream().noneMatch(it -> it.centresOn(node))));
+                                node -> injections.stream().noneMatch(it -> singlesOut(it, node))));
+    }
+
+    private static boolean singlesOut(Injection injection, NodeId node) {
+        return injection instanceof Injection.Steps steps
+                ? steps.targets().contains(node)
+                : injection.centresOn(node);
     }
 
     private CompletableFuture<Boolean> run(
@@ -129,6 +140,7 @@ final class Exam {
                         /* mayCrashMajority= */ false);
         Promotion promotion =
                 new Promotion(cluster, calls, strikes, time, voters, means, this::awaitWrite);
+        recorder.annotate(now -> new ExamBegan(now, node.name()).toEvent());
         long knownNanos = time.nanos() + (hasChangedMembers ? MEMBERS_KNOWN_NANOS : 0);
         return writeAt(calls.nodes(), FIRST_WRITE_NANOS)
                 .thenCompose(isServed ->

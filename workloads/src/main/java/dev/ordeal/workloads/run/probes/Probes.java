@@ -2,9 +2,11 @@ package dev.ordeal.workloads.run.probes;
 
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import dev.ordeal.checker.reach.ServicePromise;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.ExamPlan;
+import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.clients.Clients;
@@ -42,11 +44,26 @@ public final class Probes {
             RunStop stop) {
         ProbeCalls calls = new ProbeCalls(scenario.spec(), cluster, clients, keys);
         ExamPlan exam = scenario.rules().probes().exam();
-        if (exam != null) {
+        // A takeover leaves a bare majority.
+        boolean needsMoreNodes =
+                Goals.findServicePromise(scenario)
+                        .filter(ServicePromise::needsMoreThanMajority)
+                        .isPresent();
+        if (exam != null && !needsMoreNodes) {
             LoadTime time = new LoadTime(cluster.scheduler(), new CompletableFuture<>());
             stop.onEarlyEnd(() -> time.over().complete(null));
             ProbeStrikes ofExam = new ProbeStrikes(scenario, cluster, recorder, time);
-            newExam = key -> new Exam(exam, scenario.spec(), cluster, calls, ofExam, time, key);
+            newExam =
+                    key ->
+                            new Exam(
+                                    exam,
+                                    scenario.spec(),
+                                    cluster,
+                                    recorder,
+                                    calls,
+                                    ofExam,
+                                    time,
+                                    key);
         }
         if (!scenario.rules().probes().sendsProbes()) {
             return;

@@ -2,6 +2,7 @@ package dev.ordeal.results.report.cause;
 
 import static dev.ordeal.results.report.words.Descriptions.at;
 
+import dev.ordeal.checker.events.ExamBegan;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.results.record.RecordedLogs;
@@ -72,7 +73,7 @@ public record Cause(
                 chosen.shown().stream()
                         .map(strike ->
                                 Printable.line(
-                                        "At %s %s.%s%s%s"
+                                        "At %s %s.%s%s%s%s"
                                                 .formatted(
                                                         at(strike.fromNanos()),
                                                         strike.inWords(),
@@ -80,7 +81,8 @@ public record Cause(
                                                                 ? FaultWords.outage(strike)
                                                                 : FaultWords.doubt(strike),
                                                         logDamage.describeRemoval(strike),
-                                                        power.losses(strike))))
+                                                        power.losses(strike),
+                                                        describeExam(run, strike))))
                         .toList();
         return new Cause(
                 trail.proof()
@@ -238,5 +240,13 @@ public record Cause(
         lines.add(lead);
         faults.forEach(fault -> lines.add("  " + fault));
         return lines;
+    }
+
+    private static String describeExam(RunData run, Timeline.Strike strike) {
+        return ExamBegan.in(run.history())
+                .filter(exam -> exam.timeNanos() <= strike.fromNanos())
+                .map(exam ->
+                        " That was for the exam, in which %s should lead.".formatted(exam.node()))
+                .orElse("");
     }
 }

@@ -4,6 +4,7 @@ import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.reach.Goal;
 import dev.ordeal.results.report.data.RunData;
 import dev.ordeal.results.report.findings.ChosenViolation;
 import dev.ordeal.results.report.nodes.Ballots.Ballot;
@@ -154,8 +155,16 @@ public final class DecidingVoters {
     private boolean mayHaveVoted(String node) {
         return !node.equals(first.leader)
                 && !node.equals(second.leader)
+                && !isPermanentLearner(node)
                 && (!recordsVotes
                         || ballots.stream().anyMatch(ballot -> ballot.voter().equals(node)));
+    }
+
+    private boolean isPermanentLearner(String node) {
+        return Goal.in(run.history())
+                .map(Goal::service)
+                .filter(promise -> promise.learners().contains(node))
+                .isPresent();
     }
 
     /// Lists the votes that are worth quoting, even if they do not name their candidate.
