@@ -10,6 +10,7 @@ import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Upgrade;
 import dev.ordeal.nemesis.system.Explorable;
+import dev.ordeal.nemesis.system.NodeRoles;
 import dev.ordeal.nemesis.system.Service;
 import dev.ordeal.nemesis.system.Services;
 import dev.ordeal.nemesis.system.Systems;
@@ -176,9 +177,12 @@ public record Space(
                 .toList();
     }
 
-    /// The usual number first.
+    /// The usual number first. A system with fixed roles has no other.
     public List<Integer> nodeCounts() {
         TestedSystem system = system();
+        if (!Goals.findRoles(base).equals(NodeRoles.EQUAL)) {
+            return List.of(base.nodes());
+        }
         boolean mayGrow = base.nodes() >= 3 && Explorable.of(system).takesMoreNodes();
         Stream<Integer> others =
                 Stream.of(3, 5, 4, 1)

@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.system.NodeRoles;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.strategy.MemberChanges;
@@ -61,14 +62,16 @@ record MemberTrials(Space space, int nodeCount, long electionNanos, long maxNano
     /// Draws a removal or demotion of some nodes. During it come a few elections, which these nodes must not win. Then they are taken
     /// away, while a remaining voter restarts and, if the voters can spare one, their leader is away too.
     private List<Strike> drawFewerVoters(Membership change, long atNanos) {
-        List<NodeId> nodes = new ArrayList<>(listNodes());
+        List<NodeId> nodes =
+                new ArrayList<>(
+                        NodeRoles.of(space.system(), listNodes()).selectVoters(listNodes()));
         Collections.shuffle(nodes, rng.random());
         // Nodes that must be wiped leave one at a time.
         boolean mayRemoveSeveral =
                 space.system() instanceof dev.ordeal.nemesis.system.Membership system
                         && system.rejoinsWithData();
         List<NodeId> leaving =
-                nodes.subList(0, mayRemoveSeveral ? (int) rng.between(1, nodeCount - 1) : 1);
+                nodes.subList(0, mayRemoveSeveral ? (int) rng.between(1, nodes.size() - 1) : 1);
         List<Strike> strikes = new ArrayList<>();
         strikes.add(MemberChanges.strikeAt(leaving, change, atNanos, maxNanos, rng));
 
@@ -94,7 +97,7 @@ record MemberTrials(Space space, int nodeCount, long electionNanos, long maxNano
             strikes.add(strikeAt(nodes.getLast(), rng.oneOf(crashes), at, MILLI));
         }
         List<Fault> ofLeader = selectAbsences("leader");
-        if (nodeCount - leaving.size() >= 3 && !ofLeader.isEmpty()) {
+        if (nodes.size() - leaving.size() >= 3 && !ofLeader.isEmpty()) {
             strikes.add(new Strike(0, at, maxNanos, rng.oneOf(ofLeader), rng.seed()));
         }
         return strikes;

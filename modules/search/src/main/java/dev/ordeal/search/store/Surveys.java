@@ -1,6 +1,7 @@
 package dev.ordeal.search.store;
 
 import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.coverage.Candidate;
 import dev.ordeal.search.coverage.Feature;
@@ -91,17 +92,15 @@ final class Surveys {
 
     private int drawAmong(List<Integer> counts, Rng rng) {
         int usual = space.base().nodes();
-        return rng.oneOf(
-                Stream.concat(
-                                Weights.NODE_COUNTS.stream().filter(counts::contains),
-                                Collections.nCopies(
-                                        Weights.NODE_COUNTS.contains(usual)
-                                                        || !counts.contains(usual)
-                                                ? 0
-                                                : 10,
-                                        usual)
-                                        .stream())
-                        .toList());
+        List<Integer> turns = new ArrayList<>(Weights.NODE_COUNTS);
+        if (!turns.contains(usual)) {
+            turns.addAll(Collections.nCopies(10, usual));
+        }
+        if (space.base().faults().contains(Membership.DEMOTION)) {
+            turns.addAll(Collections.nCopies(Weights.TURNS_OF_FOUR_WITH_LEARNER, 4));
+        }
+        turns.retainAll(counts);
+        return rng.oneOf(turns);
     }
 
     Candidate plan(StoreSurvey survey) {

@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.nemesis.fault.MembershipChange;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.search.Rng;
+import dev.ordeal.workloads.plan.Goals;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -21,7 +22,10 @@ import java.util.TreeSet;
 /// its node    |--away--|                                                     it misses the change, and catches up
 /// leader          |-away-|              |-away-|                             the change may be lost; later, who is elected?
 /// any nodes                       |crash|                                    they must recover the members from their disks
+/// its node or leader                                                     |-away-|    the node is joining, and catching up
 /// ```
+///
+/// Some windows have [LastingLearners] instead.
 public record MemberChanges() implements FaultStrategy {
     /// Lists those of the faults that remove or demote a node which the plan may choose.
     public static List<Membership> listRemovalsAndDemotions(List<Fault> faults) {
@@ -49,20 +53,36 @@ public record MemberChanges() implements FaultStrategy {
 
     @Override
     public int weight(Window window) {
-        boolean isPossible =
-                window.spec().nodes() > 1 && !listChanges(window.spec().faults()).isEmpty();
+        boolean isPossible = canChange(window) || new LastingLearners(window).isPossible();
         return isPossible ? Weights.MEMBER_CHANGES : 0;
+    }
+
+    private static boolean canChange(Window window) {
+        return window.spec().nodes() > 1 && !listChanges(window.spec().faults()).isEmpty();
     }
 
     @Override
     public List<Strike> strikes(Window window) {
+        LastingLearners learners = new LastingLearners(window);
+        int percent =
+                learners.mayDecideMajority()
+                        ? Weights.DECIDING_LEARNER_PERCENT
+                        : Weights.OTHER_LEARNER_PERCENT;
+        return learners.isPossible() && (!canChange(window) || window.rng().percent(percent))
+                ? learners.draw()
+                : drawChanges(window);
+    }
+
+    private static List<Strike> drawChanges(Window window) {
+        List<NodeId> voters =
+                Goals.findRoles(window.spec()).selectVoters(window.spec().services().nodes());
         Rng rng = window.rng();
         long election = window.electionNanos();
         List<Strike> strikes = new ArrayList<>();
         long at = window.fromNanos() + rng.between(0, 2 * election);
         while (at < window.toNanos()) {
             Membership fault = rng.oneOf(listChanges(window.spec().faults()));
-            NodeId node = rng.oneOf(window.spec().services().nodes());
+            NodeId node = rng.oneOf(voters);
             long duration =
                     fault.change().takesVotes()
                             ? rng.logBetween(2 * election, 10 * election)
@@ -81,6 +101,9 @@ public record MemberChanges() implements FaultStrategy {
             }
             if (fault.change().takesVotes()) {
                 strikes.addAll(drawElectionsAndCrashes(change, window));
+                if (rng.percent(Weights.MEMBER_FAULT_IN_JOIN_PERCENT)) {
+                    drawFaultInJoin(node, change.endNanos(), window).ifPresent(strikes::add);
+                }
             }
             at = change.endNanos() + rng.logBetween(election / 4, 3 * election);
         }
@@ -90,14 +113,29 @@ public record MemberChanges() implements FaultStrategy {
     /// Takes a node away from shortly before a change until some time in it.
     private static Optional<Strike> drawAbsence(NodeId node, Strike change, Window window) {
         Rng rng = window.rng();
+        long lead = rng.logBetween(Window.MILLI, window.electionNanos());
+        long from = Math.max(window.fromNanos(), change.atNanos() - lead);
+        long to = change.atNanos() + rng.between(1, 1 + change.durationNanos() * 2 / 3);
+        return drawAtNode(node, from, to - from, window);
+    }
+
+    /// Takes a node or the leader away soon after the node's return has begun.
+    private static Optional<Strike> drawFaultInJoin(NodeId node, long returnNanos, Window window) {
+        Rng rng = window.rng();
+        long at =
+                returnNanos + rng.logBetween(Window.MILLI, Window.SECOND + window.electionNanos());
+        return rng.percent(Weights.MEMBER_LEADER_IN_CHANGE_PERCENT)
+                ? drawAtLeader(at, window)
+                : drawAtNode(node, at, window.anyDuration(), window);
+    }
+
+    private static Optional<Strike> drawAtNode(
+            NodeId node, long atNanos, long durationNanos, Window window) {
         List<Fault> faults = window.faultsOfOne(Weights.MEMBER_ABSENCES);
         if (faults.isEmpty()) {
             return Optional.empty();
         }
-        long lead = rng.logBetween(Window.MILLI, window.electionNanos());
-        long from = Math.max(window.fromNanos(), change.atNanos() - lead);
-        long to = change.atNanos() + rng.between(1, 1 + change.durationNanos() * 2 / 3);
-        Strike strike = window.strike(from, to - from, rng.oneOf(faults));
+        Strike strike = window.strike(atNanos, durationNanos, window.rng().oneOf(faults));
         return Optional.of(strike.aimAt(node, window.spec().services().nodes()))
                 .filter(aimed -> aimed.course() != null);
     }

@@ -177,8 +177,19 @@ public final class Weights {
     public static final int MEMBER_LEADER_IN_CHANGE_PERCENT = 30;
     public static final int MEMBER_MAX_LATER_FAULTS = 4;
     public static final int MEMBER_LATER_CRASH_PERCENT = 55;
+    public static final int MEMBER_FAULT_IN_JOIN_PERCENT = 50;
     public static final List<String> MEMBER_ABSENCES =
             List.of("partition", "partition", "kill", "kill", "pause");
+
+    // LastingLearners
+    public static final int DECIDING_LEARNER_PERCENT = 60;
+    public static final int OTHER_LEARNER_PERCENT = 15;
+    public static final int LEARNER_CUTS_PERCENT = 70;
+    public static final int LEARNER_BESIDE_LEADER_PERCENT = 75;
+    public static final int LEARNER_CUT_IN_TRANSFER_PERCENT = 60;
+
+    /// The further turns of four nodes among the [#NODE_COUNTS], if one of them can be a learner. No smaller cluster has three voters besides.
+    public static final int TURNS_OF_FOUR_WITH_LEARNER = 5;
 
     // OutsideFailures
     public static final int OUTSIDE_FAILURES = 12;

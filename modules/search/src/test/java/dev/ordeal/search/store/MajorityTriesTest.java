@@ -93,7 +93,15 @@ final class MajorityTriesTest {
                         "3601 leader",
                         "3602 one",
                         "3603 one",
-                        "3603 leader");
+                        "3603 leader",
+                        "3800 demote",
+                        "3801 leader",
+                        "3801 leader",
+                        "3801 leader",
+                        "3801 leader",
+                        "3802 one",
+                        "3803 one",
+                        "3803 leader");
     }
 
     @Test
@@ -101,7 +109,7 @@ final class MajorityTriesTest {
         assertThat(Tolerance.faults(Specs.ofRegisters("etcd", 3)))
                 .filteredOn(fault -> fault.kind().equals("membership"))
                 .extracting(Fault::variant)
-                .containsExactly("remove-one", "remove-leader", "transfer", "several");
+                .containsExactly("remove-one", "remove-leader", "transfer", "several", "demote");
         assertThat(Tolerance.faults(Specs.ofRegisters("redis", 3)))
                 .noneMatch(fault -> fault.kind().equals("membership"));
     }

@@ -2,12 +2,15 @@ package dev.ordeal.search.strategy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Injection;
+import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.Specs;
 import dev.ordeal.search.Tolerance;
+import dev.ordeal.workloads.plan.Disruptions;
 import dev.ordeal.workloads.plan.RunSpec;
 import java.util.List;
 import java.util.Objects;
@@ -56,6 +59,34 @@ final class FaultStrategyTest {
                 .containsOnly(2L);
         assertThat(draws(new RollingAbsences(), 7).map(FaultStrategyTest::mostAtOnce))
                 .containsOnly(3L);
+    }
+
+    @Test
+    void aLearnerLastsThroughItsWindowAndIsCutOffWithAVoterThatWasMadeTheLeader() {
+        assertThat(draws(new MemberChanges(), 4))
+                .filteredOn(strikes -> strikes.size() > 3)
+                .anySatisfy(strikes -> {
+                    Strike demotion = strikes.getFirst();
+                    Strike transfer = strikes.get(1);
+                    Strike cut =
+                            strikes.stream()
+                                    .filter(it -> it.fault().kind().equals("partition"))
+                                    .findFirst()
+                                    .orElse(demotion);
+                    assertThat(demotion.fault()).isEqualTo(Membership.DEMOTION);
+                    assertThat(demotion.durationNanos()).isEqualTo(10 * Window.SECOND);
+                    assertThat(transfer.fault()).isEqualTo(Membership.TRANSFER);
+                    List<NodeId> side =
+                            List.of(
+                                    findInjection(transfer).nodes().first(),
+                                    findInjection(demotion).nodes().first());
+                    assertThat(cut.course())
+                            .isEqualTo(new Disruptions(NodeId.first(4)).cutOff(side));
+                });
+    }
+
+    private static Injection findInjection(Strike strike) {
+        return Objects.requireNonNull(strike.course()).steps().getFirst().injection();
     }
 
     @Test
