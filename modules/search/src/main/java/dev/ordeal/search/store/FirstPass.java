@@ -262,8 +262,10 @@ final class FirstPass {
         double units = 0;
         for (int count = 0; count < tasks.size(); count++) {
             units += plans.estimateUnits(tasks.get(count));
+            boolean needsOwnTry = tasks.getFirst().needsOwnTry() || tasks.get(count).needsOwnTry();
             if (count > 0
-                    && (units > MAX_UNITS_OF_TRY
+                    && (needsOwnTry
+                            || units > MAX_UNITS_OF_TRY
                             || !plans.hasTimeFor(tasks.subList(0, count + 1)))) {
                 return List.copyOf(tasks.subList(0, count));
             }
@@ -318,7 +320,7 @@ final class FirstPass {
         }
     }
 
-    /// Passes the built-in faults that a valid try with drawn faults has tested. The user's own still get their try with a takeover.
+    /// Passes the built-in faults that a valid try with drawn faults has tested. The user's own still get their try with an exam.
     private void passCountedFaults(Observation seen) {
         List<String> counted = seen.measurements().counted();
         if (seen.result() != ExitCode.VALID || counted == null) {

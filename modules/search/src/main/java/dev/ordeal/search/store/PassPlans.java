@@ -4,9 +4,6 @@ import static dev.ordeal.search.strategy.Window.SECOND;
 
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Timing;
-import dev.ordeal.nemesis.fault.AtService;
-import dev.ordeal.nemesis.fault.DefinedFault;
-import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.system.Compaction;
 import dev.ordeal.nemesis.system.Explorable;
@@ -17,19 +14,21 @@ import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.planning.Swarm;
 import dev.ordeal.search.store.PassRounds.Load;
 import dev.ordeal.search.store.PassRounds.Round;
+import dev.ordeal.workloads.plan.ExamPlan;
+import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.RunPlan.Period;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.workload.OperationMix;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /// Joins [rounds][PassRounds] to the tries of the [FirstPass], and estimates what they cost. A try begins with a load without faults. Its
-/// rounds hit one node wherever they can choose, and that node takes over at the end.
+/// rounds hit one node wherever they can choose, and that node gets the [exam][ExamPlan] or, in a system that does not elect, a restart.
 ///
 /// Costs are counted in *units*: a unit is the time of an election, or 15 operations.
 record PassPlans(Space space, Swarm swarm, PassRounds rounds) {
@@ -58,7 +57,9 @@ record PassPlans(Space space, Swarm swarm, PassRounds rounds) {
 
     double estimateUnitsOfTry(List<PassTask> tasks) {
         return UNITS_OF_EMPTY_TRY
-                + arrange(tasks, Rng.of(0, 0)).stream().mapToDouble(this::estimateUnits).sum();
+                + arrange(tasks, rounds.nodes(), Rng.of(0, 0)).stream()
+                        .mapToDouble(this::estimateUnits)
+                        .sum();
     }
 
     private double estimateUnits(Round round) {
@@ -86,55 +87,45 @@ record PassPlans(Space space, Swarm swarm, PassRounds rounds) {
         return !space.fixed().contains(Space.Part.TIME) || nanos <= space.base().time().toNanos();
     }
 
-    /// Plans the rounds of a try, in their order. Those that [come last][PassTask.AtStep#comesLast] follow the takeover, and hit
-    /// another node.
-    private List<Round> arrange(List<PassTask> tasks, Rng rng) {
-        List<NodeId> candidates =
-                new ArrayList<>(
-                        space.base().services().clientNodes().stream()
-                                .filter(rounds.nodes()::contains)
-                                .toList());
-        NodeId victim = rng.oneOf(candidates);
-        candidates.remove(victim);
-        NodeId laterVictim = candidates.isEmpty() ? victim : rng.oneOf(candidates);
+    /// Plans the rounds of a try, in their order.
+    ///
+    /// @param victims the first is hit by most rounds, and the last by those that [come last][PassTask.AtStep#comesLast]
+    private List<Round> arrange(List<PassTask> tasks, List<NodeId> victims, Rng rng) {
         List<Round> planned = new ArrayList<>();
-        List<Round> withTakeovers = new ArrayList<>();
-        List<Round> afterTakeover = new ArrayList<>();
+        List<Round> last = new ArrayList<>();
         // A transfer replaces the victim's data, so it would hide what an earlier round has
         // damaged.
         for (PassTask task :
                 tasks.stream().sorted(Comparator.comparing(it -> !strikesTransfer(it))).toList()) {
             if (task instanceof PassTask.AtStep at && at.comesLast()) {
-                afterTakeover.add(rounds.plan(task, laterVictim, rng));
+                last.add(rounds.plan(task, victims.getLast(), rng));
             } else {
-                selectLeaderFor(task, victim, laterVictim)
-                        .ifPresent(leader -> withTakeovers.add(rounds.planTakeover(leader, rng)));
-                Round round = rounds.plan(task, victim, rng);
-                planned.add(round);
-                withTakeovers.add(round);
+                planned.add(rounds.plan(task, victims.getFirst(), rng));
             }
         }
-        if (tasks.stream().anyMatch(PassPlans::hitsVictim)) {
-            withTakeovers.add(rounds.planTakeover(victim, rng));
+        int restartPlace = planned.size();
+        planned.addAll(last);
+        List<Round> withRestart = new ArrayList<>(planned);
+        if (!hasExam() && tasks.stream().anyMatch(PassPlans::hitsVictim)) {
+            rounds.planRestart(victims.getFirst(), rng)
+                    .ifPresent(restart -> withRestart.add(restartPlace, restart));
         }
-        withTakeovers.addAll(afterTakeover);
-        planned.addAll(afterTakeover);
-        return fitsInTime(withTakeovers) ? withTakeovers : planned;
+        return fitsInTime(withRestart) ? withRestart : planned;
     }
 
-    /// Selects the node that must lead before a task, so that a user's fault at the leader or at a follower hits the victim. It is empty if
-    /// any node may lead, or the leader is fixed.
-    private Optional<NodeId> selectLeaderFor(PassTask task, NodeId victim, NodeId other) {
-        if (!rounds.elects()
-                || !(task instanceof PassTask.WithFault(Fault aimed)
-                        && AtService.unwrap(aimed) instanceof DefinedFault fault)) {
-            return Optional.empty();
-        }
-        return switch (fault.target()) {
-            case LEADER -> Optional.of(victim);
-            case FOLLOWER -> Optional.of(other);
-            case ONE, MINORITY, ALL -> Optional.empty();
-        };
+    private boolean hasExam() {
+        return rounds.elects() && new Exams(space).arePossibleWith(rounds.nodes().size());
+    }
+
+    private List<NodeId> drawVictims(Rng rng) {
+        List<NodeId> victims =
+                new ArrayList<>(
+                        space.base().services().clientNodes().stream()
+                                .filter(rounds.nodes()::contains)
+                                .filter(Goals.findRoles(space.base())::mayLead)
+                                .toList());
+        Collections.shuffle(victims, rng.random());
+        return victims;
     }
 
     private static boolean strikesTransfer(PassTask task) {
@@ -157,7 +148,8 @@ record PassPlans(Space space, Swarm swarm, PassRounds rounds) {
         periods.add(
                 toPeriod(Load.ofChanges(0, HEALTHY_NANOS, 2 * PassRounds.FEW_OPERATIONS), 0, 0));
         long endNanos = HEALTHY_NANOS;
-        for (Round round : arrange(tasks, rng)) {
+        List<NodeId> victims = drawVictims(rng);
+        for (Round round : arrange(tasks, victims, rng)) {
             long originNanos =
                     endNanos + (boundaries.isEmpty() ? FIRST_PAUSE_NANOS : rounds.recoveryNanos());
             boundaries.add(
@@ -198,7 +190,12 @@ record PassPlans(Space space, Swarm swarm, PassRounds rounds) {
                         .withResets()
                         .withLaterRounds(boundaries)
                         .sleepingWhenIdle();
-        return new Candidate(load.withTiming(timing), lengthNanos)
+        ExamPlan exam =
+                ExamPlan.of(victims.getFirst(), rounds.faults())
+                        .filter(any -> hasExam() && tasks.stream().anyMatch(PassPlans::hitsVictim))
+                        .map(once -> once.repeatedAfterRestart(rounds.faults()))
+                        .orElse(null);
+        return new Candidate(load.withTiming(timing).withExam(exam), lengthNanos)
                 .continued(0, strikes, lengthNanos);
     }
 
@@ -207,16 +204,14 @@ record PassPlans(Space space, Swarm swarm, PassRounds rounds) {
     /// @param originNanos the time in the try from which the times of that round count
     /// @param round the number of that round in the try, which decides its keys
     private Period toPeriod(Load load, long originNanos, int round) {
-        int firstKey = load.mix() == OperationMix.READS ? 0 : round * KEYS_OF_ROUND;
-        int keys = (round + 1) * KEYS_OF_ROUND - firstKey;
         double rate = load.operations() * 1e9 / (load.toNanos() - load.fromNanos());
         return new Period(
                 originNanos + load.fromNanos(),
                 originNanos + load.toNanos(),
                 space.either(Space.Part.RATE, space.base().rate(), rate),
                 load.mix(),
-                space.either(Space.Part.KEYS, 0, firstKey),
-                space.either(Space.Part.KEYS, space.base().keys(), keys));
+                space.either(Space.Part.KEYS, 0, round * KEYS_OF_ROUND),
+                space.either(Space.Part.KEYS, space.base().keys(), KEYS_OF_ROUND));
     }
 
     /// Selects the smallest value of each setting about compaction, and the default of the others. They are the same in all tries, because

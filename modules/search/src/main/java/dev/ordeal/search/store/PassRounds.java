@@ -10,7 +10,6 @@ import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.DefinedFault;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
-import dev.ordeal.nemesis.fault.Takeover;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.system.Compaction;
 import dev.ordeal.nemesis.system.Leadership;
@@ -48,7 +47,7 @@ record PassRounds(
     /// A round, whose times count from the moment at which the cluster should have recovered from the round before.
     record Round(String purpose, long lengthNanos, List<Load> loads, List<Strike> strikes) {}
 
-    /// A part of a round's load. One with the mix `READS` uses the keys of all earlier rounds, and the others use new keys.
+    /// A part of a round's load. Each round has new keys.
     record Load(long fromNanos, long toNanos, int operations, OperationMix mix) {
         static Load ofChanges(long fromNanos, long toNanos, int operations) {
             return new Load(fromNanos, toNanos, operations, OperationMix.CHANGES);
@@ -73,10 +72,6 @@ record PassRounds(
     /// Finds the crash for the steps of activities. A power failure undoes more than a kill.
     Optional<Fault> findCrash() {
         return findFault(List.of("power one", "kill one"));
-    }
-
-    private Optional<Fault> findRestart() {
-        return findCause(Activity.RESTART);
     }
 
     /// Finds the fault that causes an activity; empty also if the load alone causes it.
@@ -265,42 +260,16 @@ record PassRounds(
         return new Round(round.purpose, round.lengthNanos, round.loads, strikes);
     }
 
-    /// Restarts a node, makes it [take over][Takeover], and reads the keys of the earlier rounds. Only then do clients see what those have
-    /// left on its disk.
-    Round planTakeover(NodeId victim, Rng rng) {
-        List<Strike> strikes = new ArrayList<>();
-        findRestart()
-                .ifPresent(fault ->
-                        strikes.add(aimAt(victim, new Strike(0, 0, MILLI, fault, rng.seed()))));
-        Fault away =
-                findFault(List.of("partition one", "pause one", "kill one"))
-                        .filter(fault -> nodes.size() >= 3)
-                        .orElse(null);
-        long neededNanos = recoveryNanos;
-        long leadsNanos = neededNanos + (away == null ? 0 : failoverNanos());
-        long endNanos = leadsNanos + failoverNanos();
-        List<Load> loads = new ArrayList<>();
-        if (away != null) {
-            List<NodeId> victimFirst = new ArrayList<>(nodes);
-            victimFirst.remove(victim);
-            victimFirst.addFirst(victim);
-            new Takeover(MILLI, neededNanos, leadsNanos, endNanos)
-                    .absences(victimFirst).stream()
-                            .filter(absence -> !absence.node().equals(victim))
-                            .map(it ->
-                                    aimAt(
-                                            it.node(),
-                                            new Strike(
-                                                    0,
-                                                    it.from(),
-                                                    it.to() - it.from(),
-                                                    away,
-                                                    rng.seed())))
-                            .forEach(strikes::add);
-            loads.add(Load.ofChanges(neededNanos, leadsNanos, FEW_OPERATIONS));
-        }
-        loads.add(new Load(leadsNanos, endNanos, FEW_OPERATIONS, OperationMix.READS));
-        return new Round("the takeover by " + victim.name(), endNanos, loads, strikes);
+    /// Plans the restart of a node, after which the final reads show what it has on its disk. It is empty if no fault restarts one.
+    Optional<Round> planRestart(NodeId victim, Rng rng) {
+        return findCause(Activity.RESTART)
+                .map(fault -> aimAt(victim, new Strike(0, 0, MILLI, fault, rng.seed())))
+                .map(strike ->
+                        new Round(
+                                "the restart of " + victim.name(),
+                                recoveryNanos,
+                                List.of(),
+                                List.of(strike)));
     }
 
     private Strike aimAt(NodeId node, Strike strike) {

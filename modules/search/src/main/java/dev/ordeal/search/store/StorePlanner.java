@@ -157,9 +157,14 @@ public final class StorePlanner implements TryPlanner {
     @Override
     public Scenario plan(int index) {
         Candidate drawn = draw(index);
-        return kindOf(index) instanceof TryKind.Probed
-                ? drawn.whole()
-                : space.completePlan(drawn, index, index - surveys.firstDrawnTry());
+        if (kindOf(index) instanceof TryKind.Probed) {
+            return drawn.whole();
+        }
+        Scenario plan = space.completePlan(drawn, index, index - surveys.firstDrawnTry());
+        return isSurvey(index) || space.around() != null || !surveys.hadElection()
+                ? plan
+                : new Exams(space)
+                        .addTo(plan, drawn.whole().exam(), Rng.of(~space.base().seed(), ~index));
     }
 
     private Candidate draw(int index) {

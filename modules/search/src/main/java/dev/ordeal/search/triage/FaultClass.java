@@ -56,6 +56,9 @@ public enum FaultClass {
         return Stream.of(
                         Stream.of(NONE),
                         plan.strikes().stream().map(strike -> of(strike.fault())),
+                        plan.exam().filter(any -> !plan.strikes().isEmpty()).stream()
+                                .flatMap(exam -> exam.listFaults().stream())
+                                .map(FaultClass::of),
                         plan.deliveries().stream().map(delivery -> DELAY))
                 .flatMap(classes -> classes)
                 .distinct()

@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.search.Tolerance;
+import dev.ordeal.workloads.plan.ExamPlan;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.List;
@@ -90,13 +91,19 @@ record MilderFaults(Scenario plan, List<Fault> tolerated) {
     }
 
     private Scenario limitedTo(FaultClass limit, Function<Strike, Optional<Strike>> replacement) {
-        return plan.withStrikes(
-                plan.strikes().stream()
-                        .flatMap(strike ->
-                                FaultClass.of(strike.fault()).isAtMost(limit)
-                                        ? Stream.of(strike)
-                                        : replacement.apply(strike).stream())
-                        .toList());
+        ExamPlan exam =
+                plan.exam()
+                        .flatMap(whole ->
+                                whole.keepOnly(fault -> FaultClass.of(fault).isAtMost(limit)))
+                        .orElse(null);
+        return plan.withExam(exam)
+                .withStrikes(
+                        plan.strikes().stream()
+                                .flatMap(strike ->
+                                        FaultClass.of(strike.fault()).isAtMost(limit)
+                                                ? Stream.of(strike)
+                                                : replacement.apply(strike).stream())
+                                .toList());
     }
 
     private Optional<Strike> replacement(Strike strike, String kind) {

@@ -4,6 +4,7 @@ import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.commit.ElectionRules;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.results.report.timeline.Timeline;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
@@ -68,7 +69,10 @@ final class SuspectStrikes {
         long evidenceNanos = EvidenceTime.findInHistory(violation, history);
         List<Timeline.Strike> struck =
                 timeline.struck().stream()
-                        .filter(strike -> strike.fromNanos() <= evidenceNanos)
+                        .filter(strike ->
+                                strike.fromNanos()
+                                        <= Math.min(
+                                                evidenceNanos, history.enteredNanos(RunPhase.HEAL)))
                         .filter(strike -> !Boolean.FALSE.equals(strike.effective()))
                         .toList();
         Set<String> nodes =

@@ -136,10 +136,8 @@ final class FirstPassTest {
 
         assertThat(listPurposes(search.ofPass.getFirst()))
                 .isNotEmpty()
-                .allMatch(purpose -> purpose.matches("the fault chore .*|the takeover by n\\d"))
-                .last()
-                .asString()
-                .startsWith("the takeover");
+                .allMatch(purpose -> purpose.startsWith("the fault chore "));
+        assertThat(search.ofPass.getFirst().exam()).isPresent();
         List<String> passed = search.listIds(State.PASSED);
         space.faults(3).forEach(fault -> assertThat(passed).contains("the fault " + fault.text()));
         for (Activity activity : Activity.values()) {

@@ -18,6 +18,7 @@ import dev.ordeal.search.Specs;
 import dev.ordeal.search.coverage.Activity;
 import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.planning.Swarm;
+import dev.ordeal.workloads.plan.ExamPlan;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.List;
@@ -28,8 +29,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 final class PassPlansTest {
-    private static final String TAKEOVER = "the takeover by ";
-
     private final RunSpec spec = Specs.ofRegisters("etcd", 3);
     private final List<NodeId> nodes = spec.services().nodes();
 
@@ -55,14 +54,6 @@ final class PassPlansTest {
                 .scenario();
     }
 
-    private static List<NodeId> listTakeovers(Scenario plan) {
-        return plan.laterRounds().stream()
-                .map(Timing.Round::purpose)
-                .filter(purpose -> purpose.startsWith(TAKEOVER))
-                .map(purpose -> new NodeId(purpose.substring(TAKEOVER.length())))
-                .toList();
-    }
-
     /// Finds the targets that the run will choose for the user's fault.
     private Set<NodeId> findTargets(Scenario plan, NodeId leader) {
         Strike strike =
@@ -80,34 +71,37 @@ final class PassPlansTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Target.class)
-    void aFaultOfTheUserHitsTheNodeThatLeadsAtTheEnd(Target target) {
+    @EnumSource(names = {"ONE", "MINORITY", "ALL"})
+    void aFaultOfTheUserHitsTheNodeOfTheExam(Target target) {
         for (long seed = 0; seed < 10; seed++) {
             Scenario plan = planTry(defineFault(target), /* elects= */ true, seed);
-            List<NodeId> leaders = listTakeovers(plan);
+            ExamPlan exam = plan.exam().orElseThrow();
 
-            assertThat(leaders)
-                    .hasSize(target == Target.LEADER || target == Target.FOLLOWER ? 2 : 1);
-            assertThat(findTargets(plan, leaders.getFirst())).contains(leaders.getLast());
+            assertThat(plan.strikes()).as("no restart comes before the exam").hasSize(1);
+            assertThat(exam.restart()).isNotNull();
+            assertThat(findTargets(plan, nodes.getFirst())).contains(exam.node());
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"LEADER", "FOLLOWER"})
-    void theLeaderIsAlsoChosenBeforeAFaultThatIsAimedAtAService(Target target) {
-        Fault aimed = new AtService(defineFault(target), "n2");
-
-        assertThat(listTakeovers(planTry(aimed, /* elects= */ true, 1))).hasSize(2);
+    void aFaultAtARoleHasAnExamOfItsOwn(Target target) {
+        for (Fault fault : List.of(defineFault(target), new AtService(defineFault(target), "n2"))) {
+            assertThat(new PassTask.WithFault(fault).needsOwnTry()).isTrue();
+            assertThat(planTry(fault, /* elects= */ true, 1).exam()).isPresent();
+        }
     }
 
     @Test
-    void aFixedLeaderIsNotReplacedBeforeTheFault() {
-        assertThat(
-                        planTry(defineFault(Target.LEADER), /* elects= */ false, 1)
-                                .laterRounds()
-                                .getFirst()
-                                .purpose())
-                .isEqualTo("the fault compact leader");
+    void aSystemWithAFixedLeaderGetsARestartInstead() {
+        Scenario plan = planTry(defineFault(Target.LEADER), /* elects= */ false, 1);
+
+        assertThat(plan.exam()).isEmpty();
+        assertThat(plan.laterRounds())
+                .extracting(Timing.Round::purpose)
+                .satisfiesExactly(
+                        first -> assertThat(first).isEqualTo("the fault compact leader"),
+                        last -> assertThat(last).startsWith("the restart of n"));
     }
 
     @Test
