@@ -294,6 +294,11 @@
         <version>9.11.1</version>
       </dependency>
       <dependency>
+        <groupId>io.github.icedland.iced</groupId>
+        <artifactId>iced-x86</artifactId>
+        <version>1.21.0</version>
+      </dependency>
+      <dependency>
         <groupId>org.snakeyaml</groupId>
         <artifactId>snakeyaml-engine</artifactId>
         <version>3.2</version>

@@ -24,6 +24,10 @@
       <artifactId>asm</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.github.icedland.iced</groupId>
+      <artifactId>iced-x86</artifactId>
+    </dependency>
+    <dependency>
       <!-- A real library for the tests. -->
       <groupId>io.grpc</groupId>
       <artifactId>grpc-netty-shaded</artifactId>

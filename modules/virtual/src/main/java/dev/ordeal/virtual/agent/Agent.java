@@ -154,6 +154,8 @@ public final class Agent implements ClassFileTransformer {
         if (name == null
                 || (loader == null && name.startsWith("dev/ordeal/virtual/"))
                 || name.startsWith("org/objectweb/asm/")
+                || name.startsWith("com/github/icedland/")
+                || name.startsWith("dev/ordeal/virtual/kernel/places/")
                 || (inJdk(name, loader) && !rewrites(name))) {
             return null;
         }

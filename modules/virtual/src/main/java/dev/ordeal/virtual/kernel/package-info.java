@@ -11,6 +11,7 @@
 /// - `process`: scheduling, one thread at a time. `TimeSlice` grants a thread some calls, `Handover` waits for each, `ProcessLifecycle`
 ///   creates and ends threads and processes, and `Interruption` handles signals during a blocking call.
 /// - `fd`: the objects behind file descriptors: pipes, eventfd, epoll.
+/// - `places`: the places in a program's machine code at which `Preemptions` can hold a thread.
 /// - `patch`: replacements for inputs that bypass system calls: the vDSO, the random bytes passed at startup, the cycle counter.
 /// - `host`: access to the real kernel: ptrace, seccomp, process memory.
 /// - `abi`: Linux's constants and struct layouts.

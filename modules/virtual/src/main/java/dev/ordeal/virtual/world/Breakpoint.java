@@ -1,17 +1,23 @@
 package dev.ordeal.virtual.world;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Stops a program in the system call of an [Event].
+/// Stops a program in the system call of an [Event], or at a place in its code.
 public final class Breakpoint {
-    final String kind;
+    public final String kind;
     public final boolean isAfter;
     private final Predicate<Event> counts;
     private final Consumer<StoppedCall> onHit;
     private int left;
     private int diskCallsLeft;
+    boolean isArmed;
+
+    /// The places that a wildcard has counted. Each counts only once, because to look at a place is slow.
+    private final Set<String> countedPlaces = new HashSet<>();
 
     /// The machine whose calls on the disk are counted; null: the event has not come.
     private @Nullable String followed;
@@ -37,6 +43,15 @@ public final class Breakpoint {
         this.onHit = onHit;
     }
 
+    public boolean isArmed() {
+        return isArmed;
+    }
+
+    /// Whether this event would count.
+    public boolean awaits(Event event) {
+        return event.isNamed(kind) && counts.test(event) && !countedPlaces.contains(event.kind());
+    }
+
     /// Counts the event, and tells whether it is time to stop.
     boolean count(Event event) {
         if (followed != null) {
@@ -44,7 +59,13 @@ public final class Breakpoint {
                     && Event.isOfDisk(event.kind())
                     && --diskCallsLeft <= 0;
         }
-        if (!event.isNamed(kind) || !counts.test(event) || --left > 0) {
+        if (!awaits(event)) {
+            return false;
+        }
+        if (Event.isPlace(kind) && Event.hasWildcard(kind)) {
+            countedPlaces.add(event.kind());
+        }
+        if (--left > 0) {
             return false;
         }
         followed = diskCallsLeft > 0 ? event.machine() : null;

@@ -39,7 +39,10 @@ public record Event(
     /// The decoded kind of TLS application data that a watched program sends to an outside service.
     public static final String ENCRYPTED_CALL = CALL + " outside over TLS";
 
-    private static final String MASK = "***";
+    /// The first word of the event that a thread reaches a place in its code.
+    public static final String PLACE = "place";
+
+    public static final String MASK = "***";
 
     public Event(long nanos, String machine, String kind, String line) {
         this(nanos, machine, kind, line, "", "", "", false, null);
@@ -70,7 +73,12 @@ public record Event(
         return matches(name, kind) || matches(name, decoded) || matches(name, group);
     }
 
-    private static boolean matches(String name, String kind) {
+    public static boolean hasWildcard(String name) {
+        return name.contains(MASK) || name.endsWith(" *");
+    }
+
+    /// Whether a [name][#isNamed] stands for this kind.
+    public static boolean matches(String name, String kind) {
         int mask = name.indexOf(MASK);
         if (mask >= 0) {
             String end = name.substring(name.lastIndexOf(MASK) + MASK.length());
@@ -82,7 +90,11 @@ public record Event(
     }
 
     public static boolean isOfDisk(String kind) {
-        return !isMessage(kind) && !kind.startsWith(LOG + " ");
+        return !isMessage(kind) && !kind.startsWith(LOG + " ") && !isPlace(kind);
+    }
+
+    public static boolean isPlace(String kind) {
+        return kind.startsWith(PLACE + " ");
     }
 
     public static boolean isMessage(String kind) {

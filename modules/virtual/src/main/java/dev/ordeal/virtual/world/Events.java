@@ -4,7 +4,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// The events of the watched programs. To watch draws nothing and sets no timer, so a run stays the same until a [Breakpoint] is hit.
@@ -20,6 +22,8 @@ public final class Events {
     private final Scheduler scheduler;
     private final List<Event> recorded = new ArrayList<>();
     private final List<Breakpoint> armed = new ArrayList<>();
+    private final List<Breakpoint> everArmedAtPlaces = new ArrayList<>();
+    private final Map<String, Event> reachedPlaces = new LinkedHashMap<>();
     private int armedAtMessages;
     private boolean isRecording;
     private final Deque<Event> latestWrites = new ArrayDeque<>();
@@ -36,6 +40,11 @@ public final class Events {
 
     public List<Event> recorded() {
         return Collections.unmodifiableList(recorded);
+    }
+
+    /// Returns the first arrival at each place that a breakpoint has waited for. These events are not [#recorded].
+    public List<Event> reachedPlaces() {
+        return List.copyOf(reachedPlaces.values());
     }
 
     /// From now on, keeps the latest [calls that may write][Event#mayWriteToPeer].
@@ -57,10 +66,25 @@ public final class Events {
 
     public void arm(Breakpoint breakpoint) {
         armed.add(breakpoint);
+        breakpoint.isArmed = true;
+        if (Event.isPlace(breakpoint.kind)) {
+            everArmedAtPlaces.add(breakpoint);
+        }
         armedAtMessages += Event.isMessage(breakpoint.kind) ? 1 : 0;
     }
 
+    /// Returns the breakpoints at places in the order in which they were armed, also those that are disarmed by now.
+    public List<Breakpoint> everArmedAtPlaces() {
+        return everArmedAtPlaces;
+    }
+
+    /// Whether an armed breakpoint would count this event.
+    public boolean awaits(Event event) {
+        return armed.stream().anyMatch(breakpoint -> breakpoint.awaits(event));
+    }
+
     public void disarm(Breakpoint breakpoint) {
+        breakpoint.isArmed = false;
         if (armed.remove(breakpoint) && Event.isMessage(breakpoint.kind)) {
             armedAtMessages--;
         }
@@ -70,7 +94,9 @@ public final class Events {
     ///
     /// @return where it must [#stop]; null: it goes on. If several are due, the others wait for their next event
     public @Nullable Breakpoint report(Event event) {
-        if (isRecording && recorded.size() < MAX_RECORDED) {
+        if (Event.isPlace(event.kind())) {
+            reachedPlaces.putIfAbsent(event.kind(), event);
+        } else if (isRecording && recorded.size() < MAX_RECORDED) {
             recorded.add(event);
         }
         if (keepsWrites && event.mayWriteToPeer()) {

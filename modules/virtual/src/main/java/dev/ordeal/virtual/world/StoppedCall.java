@@ -1,5 +1,7 @@
 package dev.ordeal.virtual.world;
 
+import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// A thread at a [Breakpoint]. No thread of its program runs until the call is released.
@@ -10,6 +12,10 @@ public final class StoppedCall {
     private final @Nullable Datagrams socket;
     private @Nullable Delay heldDatagram;
     private boolean fails;
+    private boolean isPreempted;
+
+    /// Null unless the thread has stopped at a place in its code.
+    private @Nullable Supplier<String> placeDescription;
 
     StoppedCall(
             Scheduler scheduler,
@@ -40,6 +46,31 @@ public final class StoppedCall {
         } else {
             scheduler.continues(thread.node);
         }
+    }
+
+    /// Holds the thread or goroutine that has stopped at a place in its code, or lets it go on.
+    public void preempt(boolean on) {
+        isPreempted = on;
+        if (!on) {
+            thread.preemptionEnded();
+        }
+    }
+
+    public boolean isPreempted() {
+        return isPreempted;
+    }
+
+    public void markAsAtPlace(Supplier<String> description) {
+        placeDescription = description;
+    }
+
+    public boolean isAtPlace() {
+        return placeDescription != null;
+    }
+
+    /// Says at which place the thread has stopped, and what has run since.
+    public String describePlace() {
+        return Objects.requireNonNull(placeDescription).get();
     }
 
     /// Holds back what the call sends, and so all that follows on its connection; or delivers it.

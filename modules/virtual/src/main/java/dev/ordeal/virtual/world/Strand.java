@@ -28,6 +28,9 @@ public abstract class Strand {
     /// It gets no processor for a while.
     protected void starved() {}
 
+    /// Its [preemption][StoppedCall#preempt] has been lifted.
+    protected void preemptionEnded() {}
+
     public final boolean isStarved() {
         return isStarved;
     }

@@ -357,6 +357,7 @@ public final class Structs {
         public static final int E_SHOFF = 40;
         public static final int E_SHENTSIZE = 58;
         public static final int E_SHNUM = 60;
+        public static final int E_SHSTRNDX = 62;
         public static final int SIZE = 64;
 
         private Elf64Ehdr() {}
@@ -376,6 +377,7 @@ public final class Structs {
     public static final class Elf64Shdr {
         public static final int SH_TYPE = 4;
         public static final int SH_FLAGS = 8;
+        public static final int SH_ADDR = 16;
         public static final int SH_OFFSET = 24;
         public static final int SH_SIZE = 32;
         public static final int SH_LINK = 40;
@@ -384,9 +386,21 @@ public final class Structs {
         private Elf64Shdr() {}
     }
 
+    /// `Elf64_Rela`, with the two halves of `r_info`
+    public static final class Elf64Rela {
+        public static final int R_TYPE = 8;
+        public static final int R_SYM = 12;
+        public static final int R_ADDEND = 16;
+        public static final int SIZE = 24;
+
+        private Elf64Rela() {}
+    }
+
     /// `Elf64_Sym`
     public static final class Elf64Sym {
+        public static final int ST_INFO = 4;
         public static final int ST_VALUE = 8;
+        public static final int ST_SIZE = 16;
         public static final int SIZE = 24;
 
         private Elf64Sym() {}

@@ -258,10 +258,14 @@ public final class Linux {
 
     /// Which of two descriptors has something to read: a sum of 1 and 2; 0 after the time.
     public static int readable(int one, int other, int milliseconds) {
+        return readableWithin(one, other, milliseconds * 1_000_000L);
+    }
+
+    static int readableWithin(int one, int other, long nanos) {
         int timeout = 2 * Pollfd.SIZE;
         SMALL.putInts(0, one, POLLIN).putInts(Pollfd.SIZE, other, POLLIN);
-        SMALL.putLong(timeout, milliseconds / 1_000)
-                .putLong(timeout + Timespec.TV_NSEC, milliseconds % 1_000 * 1_000_000L);
+        SMALL.putLong(timeout, nanos / 1_000_000_000)
+                .putLong(timeout + Timespec.TV_NSEC, nanos % 1_000_000_000);
         if (call(SystemCall.PPOLL, SMALL.address, 2, SMALL.address + timeout) <= 0) {
             return 0;
         }

@@ -11,6 +11,7 @@ import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_O_TRACEVFORK;
 import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_PEEKTEXT;
 import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_POKETEXT;
 import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_SEIZE;
+import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_SINGLESTEP;
 import static dev.ordeal.virtual.kernel.abi.Signal.SIGTRAP;
 import static dev.ordeal.virtual.kernel.abi.Wait.WNOHANG;
 import static dev.ordeal.virtual.kernel.abi.Wait.__WALL;
@@ -89,6 +90,12 @@ public final class Ptrace {
         int signal = signal();
         boolean isOurs = stoppedAtEvent() || signal == SIGTRAP;
         var _ = Linux.call(SystemCall.PTRACE, PTRACE_DETACH, thread, 0, isOurs ? 0 : signal);
+    }
+
+    /// Lets a stopped thread run one instruction, and waits until it has stopped again.
+    public static void step(int thread) {
+        var _ = Linux.call(SystemCall.PTRACE, PTRACE_SINGLESTEP, thread, 0, 0);
+        awaitStop(thread);
     }
 
     /// Stops a thread as soon as it can be.

@@ -59,6 +59,11 @@ public final class Registers {
         return VALUES.bytes(UserRegsStruct.SIZE);
     }
 
+    public static void setGeneral(int thread, byte[] registers) {
+        VALUES.put(0, registers);
+        transfer(PTRACE_SETREGSET, thread, NT_PRSTATUS, 0, UserRegsStruct.SIZE);
+    }
+
     /// The general ones, and then those for floating point.
     public static byte[] all(int thread) {
         transfer(PTRACE_GETREGSET, thread, NT_PRSTATUS, 0, UserRegsStruct.SIZE);

@@ -104,6 +104,10 @@ public final class SeccompNotifier {
         return Linux.readable(listener, pidfd, milliseconds);
     }
 
+    public int pollNanos(int pidfd, long nanos) {
+        return Linux.readableWithin(listener, pidfd, nanos);
+    }
+
     /// Takes the next call of any thread.
     ///
     /// @return the number of the thread; negative if it has ended meanwhile

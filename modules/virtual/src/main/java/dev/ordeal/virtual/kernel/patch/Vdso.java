@@ -10,13 +10,13 @@ import dev.ordeal.virtual.kernel.abi.Architecture;
 import dev.ordeal.virtual.kernel.abi.Structs.Elf64Ehdr;
 import dev.ordeal.virtual.kernel.abi.Structs.Elf64Shdr;
 import dev.ordeal.virtual.kernel.abi.Structs.Elf64Sym;
+import dev.ordeal.virtual.kernel.host.ElfFile;
 import dev.ordeal.virtual.kernel.host.Launcher;
 import dev.ordeal.virtual.kernel.host.MemoryMap;
 import dev.ordeal.virtual.kernel.host.Registers;
 import dev.ordeal.virtual.kernel.host.SharedMemory;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -97,21 +97,11 @@ public record Vdso(Tracee tracee, long code) {
                 for (int symbol = from; symbol < to; symbol += Elf64Sym.SIZE) {
                     int value = (int) image.getLong(symbol + Elf64Sym.ST_VALUE);
                     if (value != 0) {
-                        functions.put(text(image, names + image.getInt(symbol)), value);
+                        functions.put(ElfFile.text(image, names + image.getInt(symbol)), value);
                     }
                 }
             }
         }
         return functions;
-    }
-
-    private static String text(ByteBuffer image, int from) {
-        int to = from;
-        while (image.get(to) != 0) {
-            to++;
-        }
-        byte[] name = new byte[to - from];
-        image.get(from, name);
-        return new String(name, StandardCharsets.US_ASCII);
     }
 }

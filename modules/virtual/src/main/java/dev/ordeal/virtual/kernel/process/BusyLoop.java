@@ -1,9 +1,5 @@
 package dev.ordeal.virtual.kernel.process;
 
-import static dev.ordeal.virtual.kernel.abi.PtraceRequest.PTRACE_SINGLESTEP;
-
-import dev.ordeal.virtual.kernel.abi.SystemCall;
-import dev.ordeal.virtual.kernel.host.Linux;
 import dev.ordeal.virtual.kernel.host.Ptrace;
 import dev.ordeal.virtual.kernel.host.Registers;
 import dev.ordeal.virtual.kernel.host.SharedMemory;
@@ -110,17 +106,17 @@ final class BusyLoop {
         return nanos;
     }
 
-    /// The registers of a stopped thread; null if it must be let go here, such as before a system call.
+    /// The registers of a stopped thread; null if it must be let go here, such as before a system call or at a patched place.
     private static byte @Nullable [] registers(LinuxThread thread) {
         long next = Registers.get(thread.hostTid, Registers.NEXT_INSTRUCTION);
         return InstructionSet.CURRENT.canStep(thread.memory(), next)
+                        && thread.process.preemptions.patches.find(next) == null
                 ? Registers.all(thread.hostTid)
                 : null;
     }
 
     private static byte @Nullable [] next(LinuxThread thread) {
-        var _ = Linux.call(SystemCall.PTRACE, PTRACE_SINGLESTEP, thread.hostTid, 0, 0);
-        Ptrace.awaitStop(thread.hostTid);
+        Ptrace.step(thread.hostTid);
         return Ptrace.stoppedAtStep() ? registers(thread) : null;
     }
 }

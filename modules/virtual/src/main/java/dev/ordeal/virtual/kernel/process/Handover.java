@@ -8,7 +8,6 @@ import static dev.ordeal.virtual.kernel.abi.Errno.ERESTARTNOINTR;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.EPIPE_WITHOUT_SIGNAL;
 import static dev.ordeal.virtual.kernel.abi.Signal.SIGSTOP;
-import static dev.ordeal.virtual.kernel.abi.Signal.SIGURG;
 
 import dev.ordeal.virtual.kernel.abi.Result;
 import dev.ordeal.virtual.kernel.abi.SystemCall;
@@ -25,6 +24,9 @@ final class Handover {
     /// A thread whose calls are all [no steps][Program#isStep] is watched like one that makes none.
     private static final int ASIDES_BETWEEN_LOOKS = 32;
 
+    /// In a process with patched places, a thread without a call is looked at after this time, and then after ever longer ones.
+    private static final long FIRST_LOOK_NANOS = 100_000;
+
     private final Program program;
     private final SeccompNotifier notifier;
 
@@ -39,6 +41,9 @@ final class Handover {
     boolean resume(LinuxThread thread, Result result) {
         if (result == EPIPE) {
             program.signals.sendSigpipe(thread);
+        }
+        if (result != BY_KERNEL) {
+            thread.process.preemptions.patches.addArmedAfterAnswer(thread);
         }
         answer(thread, result == EPIPE_WITHOUT_SIGNAL ? EPIPE : result);
         boolean hasCalled = awaitCall(thread);
@@ -57,14 +62,19 @@ final class Handover {
         if (thread.isHeld || thread.mayBeSignalled()) {
             awaitSleep(thread);
         }
-        thread.markAnswered();
-        notifier.answer(thread.notification, answer);
+        send(thread, answer);
         if (thread.isHeld) {
             Ptrace.awaitStop(thread.hostTid);
             thread.runAfterwards();
             Ptrace.detachWithSignal(thread.hostTid);
             thread.isHeld = false;
         }
+    }
+
+    private void send(LinuxThread thread, Result answer) {
+        thread.markAnswered();
+        thread.mayBeInKernel = answer == BY_KERNEL;
+        notifier.answer(thread.notification, answer);
     }
 
     /// Lets a thread leave its call as if it had not made it yet, and stop there.
@@ -114,8 +124,7 @@ final class Handover {
         }
         caller.beginCall(notifier.last(caller.arguments));
         if (!program.isStep(caller)) {
-            caller.markAnswered();
-            notifier.answer(caller.notification, answerAside(caller));
+            send(caller, answerAside(caller));
         } else if (caller != running) {
             caller.ready();
         }
@@ -136,10 +145,7 @@ final class Handover {
         NoSyscallWatchdog watchdog =
                 null; // Nearly all calls come before the first look, and need no clocks.
         for (int looks = 1; !thread.hasCalled(); looks++) {
-            int ready =
-                    looks % ASIDES_BETWEEN_LOOKS == 0
-                            ? 0
-                            : notifier.poll(thread.process.pidfd, NoSyscallWatchdog.LOOK_MILLIS);
+            int ready = looks % ASIDES_BETWEEN_LOOKS == 0 ? 0 : poll(thread);
             if ((ready & 1) != 0) {
                 receive(thread);
             } else if (ready != 0) {
@@ -164,6 +170,59 @@ final class Handover {
         return true;
     }
 
+    /// Waits for a call until the watchdog's next look, and meanwhile handles the patched places that the thread reaches.
+    ///
+    /// @return as [SeccompNotifier#poll]
+    private int poll(LinuxThread thread) {
+        LinuxProcess process = thread.process;
+        if (process.preemptions.patches.isEmpty()) {
+            return notifier.poll(process.pidfd, NoSyscallWatchdog.LOOK_MILLIS);
+        }
+        long ownCodeBefore = thread.mayBeInKernel ? thread.ownCodeNanos() : 0;
+        long nanos = FIRST_LOOK_NANOS;
+        while (nanos < NoSyscallWatchdog.LOOK_MILLIS * 1_000_000L) {
+            int ready = notifier.pollNanos(process.pidfd, nanos);
+            if (ready != 0) {
+                return ready;
+            }
+            // A stop could cut short what the kernel does for its last call.
+            thread.mayBeInKernel = thread.mayBeInKernel && thread.ownCodeNanos() == ownCodeBefore;
+            nanos = !thread.mayBeInKernel && lookForPlace(thread) ? FIRST_LOOK_NANOS : 2 * nanos;
+        }
+        return 0;
+    }
+
+    /// Returns whether a running thread had reached a patched place.
+    private static boolean lookForPlace(LinuxThread thread) {
+        if (!stop(thread)) {
+            return false;
+        }
+        boolean hasArrived =
+                isStoppedInOwnCode(thread) && thread.process.preemptions.handleArrival(thread);
+        Ptrace.detachWithSignal(thread.hostTid);
+        return hasArrived;
+    }
+
+    /// Stops a running thread with ptrace, and returns false if that fails. A call that it makes meanwhile is not taken. Then the kernel
+    /// stops it there, and lets it make the call again, so that this changes nothing in the run.
+    private static boolean stop(LinuxThread thread) {
+        if (!Ptrace.seize(thread.hostTid)) {
+            return false;
+        }
+        Ptrace.interrupt(thread.hostTid);
+        for (Waiting waiting = new Waiting(); !Ptrace.hasStopped(thread.hostTid); ) {
+            waiting.pause(thread.hostTid, "stop");
+            if (thread.process.hasEnded(0)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isStoppedInOwnCode(LinuxThread thread) {
+        return Ptrace.stoppedAtEvent() && !Registers.isInCall(thread.hostTid);
+    }
+
     void awaitTurn(LinuxThread thread) {
         if (!thread.isOver() && awaitCall(thread)) {
             thread.ready();
@@ -172,22 +231,11 @@ final class Handover {
 
     /// Whether a thread waits for another one in a loop without calls. Then the others go on, and it looks again later.
     private boolean holdInBusyLoop(LinuxThread thread, NoSyscallWatchdog watchdog) {
-        if (!Ptrace.seize(thread.hostTid)) {
+        if (!stop(thread)) {
             return false;
         }
-        // A call that it makes meanwhile is not taken. Then the kernel stops it there, and lets it
-        // make the call again, so that this look changes nothing in the run.
-        Ptrace.interrupt(thread.hostTid);
-        for (Waiting waiting = new Waiting(); !Ptrace.hasStopped(thread.hostTid); ) {
-            waiting.pause(thread.hostTid, "stop");
-            if (thread.process.hasEnded(0)) {
-                return false;
-            }
-        }
         boolean isInLoop =
-                Ptrace.stoppedAtEvent()
-                        && !Registers.isInCall(thread.hostTid)
-                        && (watchdog.isLong() || BusyLoop.pauses(thread));
+                isStoppedInOwnCode(thread) && (watchdog.isLong() || BusyLoop.pauses(thread));
         BusyLoop loop = isInLoop ? BusyLoop.of(thread) : null;
         if (loop == null || !watchdog.isWaitingIn(loop)) {
             Ptrace.detachWithSignal(thread.hostTid);
@@ -207,8 +255,7 @@ final class Handover {
     /// Lets a thread look once more whether it can leave its loop.
     void stepBusyLoop(LinuxThread thread, BusyLoop loop) {
         if (thread.isToBePreempted) {
-            thread.isToBePreempted = false;
-            var _ = Linux.call(SystemCall.TGKILL, thread.process.hostPid, thread.hostTid, SIGURG);
+            thread.deliverGoPreemption();
         }
         if (loop.goesRound(thread)) {
             thread.retryIn(loop.pauseNanos());

@@ -67,6 +67,8 @@ public final class LinuxProcess {
 
     public GoSysmon sysmon = new GoSysmon(this);
 
+    Preemptions preemptions = new Preemptions(this, new PlacePatches());
+
     /// How often it may have been sent a signal. Its waiting threads have to look each time.
     long signalsSent;
 
@@ -123,6 +125,16 @@ public final class LinuxProcess {
     /// Whether it is process 1, which gets only the signals that it handles; see pid_namespaces(7).
     boolean isInit() {
         return pid == 1;
+    }
+
+    /// The path of its program, without links.
+    String executable() {
+        return Linux.readlink("/proc/" + hostPid + "/exe");
+    }
+
+    /// Whether it belongs to a node, and has other threads that could overtake a preempted one.
+    boolean mayBePreempted() {
+        return program.isWatched && threadsBegun > 1;
     }
 
     /// Its thread that the program knows by this number.
@@ -250,6 +262,7 @@ public final class LinuxProcess {
         isDumpable = true;
         batch = null;
         sysmon = new GoSysmon(this);
+        preemptions = new Preemptions(this, new PlacePatches());
         scanned.clear();
     }
 

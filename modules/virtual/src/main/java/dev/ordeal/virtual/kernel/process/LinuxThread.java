@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel.process;
 
 import static dev.ordeal.virtual.kernel.abi.Errno.ERESTARTSYS;
 import static dev.ordeal.virtual.kernel.abi.Result.Directive.BY_KERNEL;
+import static dev.ordeal.virtual.kernel.abi.Signal.SIGURG;
 
 import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Result;
@@ -110,6 +111,12 @@ public final class LinuxThread extends Strand {
     /// Whether Go has sent it a signal that it has not got yet.
     boolean isToBePreempted;
 
+    /// Null unless it is parked at a place.
+    @Nullable Preemption preemption;
+
+    /// Whether the kernel may still be carrying out its last call, or the call that started it.
+    boolean mayBeInKernel = true;
+
     /// The virtual time that it has worked.
     public long busyNanos;
 
@@ -172,6 +179,24 @@ public final class LinuxThread extends Strand {
     @Override
     protected void starved() {
         process.sysmon.onBlocked(this);
+    }
+
+    /// The goroutine that was preempted on this thread may be parked on any other by now.
+    @Override
+    protected void preemptionEnded() {
+        process.threads.values().stream()
+                .filter(each -> each.preemption != null)
+                .forEach(LinuxThread::wake);
+    }
+
+    /// Sends it the signal by which Go has asked to preempt it.
+    void deliverGoPreemption() {
+        isToBePreempted = false;
+        var _ = Linux.call(SystemCall.TGKILL, process.hostPid, hostTid, SIGURG);
+    }
+
+    boolean hasRunSince(long nanos) {
+        return countedUntil > nanos;
     }
 
     /// Adds the virtual time of its turn so far to its work, and to that of its process.
@@ -396,6 +421,10 @@ public final class LinuxThread extends Strand {
     public void patchCodeAfterAnswer() {
         holdAfterAnswer(() ->
                 Preparation.replaceCounters(new Tracee(process.hostPid, hostTid), process.scanned));
+    }
+
+    boolean hasTaskAfterAnswer() {
+        return afterwards != null;
     }
 
     void runAfterwards() {

@@ -37,7 +37,7 @@ final class LoadedProgram implements Equipment.Loaded {
 
     @Override
     public String path() {
-        return Linux.readlink("/proc/" + process.hostPid + "/exe");
+        return process.executable();
     }
 
     @Override

@@ -120,6 +120,8 @@ public final class Processes {
                         sharesMemory ? parent.space : spaces++,
                         sharesDescriptors ? parent.fds : parent.fds.copy());
         child.scanned.addAll(parent.scanned);
+        PlacePatches patches = parent.preemptions.patches;
+        child.preemptions = new Preemptions(child, sharesMemory ? patches : patches.copy());
         child.isDumpable = parent.isDumpable;
         child.limits.putAll(parent.limits);
         parent.lastMaker = maker;

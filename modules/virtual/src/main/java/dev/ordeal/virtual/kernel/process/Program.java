@@ -18,8 +18,10 @@ import dev.ordeal.virtual.kernel.fd.Stdin;
 import dev.ordeal.virtual.kernel.fd.Terminal;
 import dev.ordeal.virtual.kernel.host.Launcher;
 import dev.ordeal.virtual.kernel.host.SeccompNotifier;
+import dev.ordeal.virtual.kernel.places.Place;
 import dev.ordeal.virtual.world.Attachments;
 import dev.ordeal.virtual.world.Equipment;
+import dev.ordeal.virtual.world.Event;
 import dev.ordeal.virtual.world.Events;
 import dev.ordeal.virtual.world.HostAddress;
 import dev.ordeal.virtual.world.Network;
@@ -219,6 +221,11 @@ public abstract class Program extends Node {
 
     Events events() {
         return world.events;
+    }
+
+    /// Returns the event that one of its threads reaches a place now.
+    Event eventAt(Place place) {
+        return new Event(nanos(), name, place.name().event(), "");
     }
 
     public Network network() {

@@ -95,13 +95,16 @@ public final class SignalCalls {
         return kill(thread, tid, sig);
     }
 
-    /// Go preempts its own threads with `SIGURG`. They take turns anyway, so it is kept until one is in a [BusyLoop].
+    /// Go preempts its own threads with `SIGURG`. They take turns anyway, so it is kept until one is in a [BusyLoop] or a [Preemption].
     public Result tgkill(LinuxThread thread, int tgid, int tid, int sig) {
         LinuxThread preempted = sig == SIGURG ? thread.process.thread(tid) : null;
         if (preempted == null) {
             return kill(thread, tgid, sig);
         }
         preempted.isToBePreempted = true;
+        if (preempted.preemption != null) {
+            preempted.wake();
+        }
         return OK;
     }
 

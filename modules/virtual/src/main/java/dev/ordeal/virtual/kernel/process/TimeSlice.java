@@ -129,6 +129,9 @@ public final class TimeSlice {
     }
 
     private Result answer(LinuxThread thread) {
+        if (thread.preemption != null) {
+            return thread.preemption.answer(thread);
+        }
         // The handler of io_submit reports the error in the completion of a request.
         if (thread.failsCall() && thread.call != SystemCall.IO_SUBMIT) {
             return Errno.EIO;

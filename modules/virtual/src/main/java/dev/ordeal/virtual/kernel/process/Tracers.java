@@ -96,6 +96,10 @@ public final class Tracers {
     private boolean saveRegisters(Stop stop) {
         LinuxThread thread = stop.thread;
         Runnable save = () -> stop.registers = Registers.general(thread.hostTid);
+        if (thread.preemption != null) {
+            stop.registers = thread.preemption.registers();
+            return true;
+        }
         if (thread.busyLoop != null) {
             save.run(); // The supervisor's ptrace holds it already.
             return true;
