@@ -14,6 +14,12 @@ public final class Shapes {
     /// So much of a message decides.
     public static final int HEAD_BYTES = 32;
 
+    /// So many bytes of a binary message are in its kind.
+    public static final int TAG_BYTES = 8;
+
+    /// In the name of a binary message, this stands for any byte.
+    public static final char ANY_BYTE = '?';
+
     /// Writes of this size are mostly pieces of a stream, which begin anywhere.
     private static final int BULK_BYTES = 2048;
 
@@ -24,7 +30,6 @@ public final class Shapes {
 
     private static final int MOST_WORDS = 12;
     private static final int MESSAGE_WORDS = 3;
-    private static final int TAG_BYTES = 8;
 
     /// Letters from `a` to `f` alone are a number from this length on.
     private static final int SHORTEST_HEX = 4;
@@ -104,6 +109,19 @@ public final class Shapes {
     public static String withoutSize(String kind) {
         int size = kind.indexOf('<');
         return size < 0 ? kind : kind.substring(0, size).strip();
+    }
+
+    /// Whether a name stands for this [kind of message][#ofMessage]. It may have [#ANY_BYTE] in some places.
+    public static boolean isNamed(String name, String kind) {
+        if (name.length() != kind.length()) {
+            return false;
+        }
+        for (int i = 0; i < name.length(); i++) {
+            if (name.charAt(i) != ANY_BYTE && name.charAt(i) != kind.charAt(i)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /// The command with which a message begins, or else only the order of its size.

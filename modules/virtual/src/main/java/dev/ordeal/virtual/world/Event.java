@@ -1,6 +1,7 @@
 package dev.ordeal.virtual.world;
 
 import dev.ordeal.virtual.protocol.Access;
+import dev.ordeal.virtual.protocol.Shapes;
 import org.jspecify.annotations.Nullable;
 
 /// Something that a watched program does, such as an fsync.
@@ -67,8 +68,8 @@ public record Event(
         return isFromClient && kind.startsWith(SEND + " ") && access != null && access.mayWrite();
     }
 
-    /// Whether one of its kinds is this name. A name that ends with ` *` stands for all that begin alike, and `***`, which
-    /// masks a secret in a published plan, stands for any text.
+    /// Whether one of its kinds is this name. A name that ends with ` *` stands for all that begin with its other words.
+    /// `***`, which masks a secret in a published plan, stands for any text, and `?` in a `send` for any byte.
     public boolean isNamed(String name) {
         return matches(name, kind) || matches(name, decoded) || matches(name, group);
     }
@@ -84,9 +85,12 @@ public record Event(
             String end = name.substring(name.lastIndexOf(MASK) + MASK.length());
             return kind.regionMatches(0, name, 0, mask) && kind.endsWith(end);
         }
-        return name.endsWith(" *")
-                ? kind.regionMatches(0, name, 0, name.length() - 1)
-                : kind.equals(name);
+        if (name.endsWith(" *")) {
+            int length = name.length() - " *".length();
+            return kind.regionMatches(0, name, 0, length)
+                    && (kind.length() == length || kind.charAt(length) == ' ');
+        }
+        return name.startsWith(SEND + " ") ? Shapes.isNamed(name, kind) : kind.equals(name);
     }
 
     public static boolean isOfDisk(String kind) {

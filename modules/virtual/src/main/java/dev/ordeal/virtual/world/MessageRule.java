@@ -109,7 +109,9 @@ public abstract sealed class MessageRule {
             String sort = Shapes.withoutSize(kind);
             Long before = previous.put(new Sort(route, sort), sentNanos);
             boolean counts =
-                    share.kind.isEmpty() || share.kind.equals(kind) || share.kind.equals(sort);
+                    share.kind.isEmpty()
+                            || Shapes.isNamed(share.kind, kind)
+                            || Shapes.isNamed(share.kind, sort);
             if (!counts || random.nextInt(100) >= share.percent) {
                 return MISS;
             }
