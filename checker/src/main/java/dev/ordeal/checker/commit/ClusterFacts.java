@@ -1,6 +1,7 @@
 package dev.ordeal.checker.commit;
 
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisEvent;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -125,13 +126,22 @@ public final class ClusterFacts {
         return nodes.stream().anyMatch(node -> node.events().stream().anyMatch(test));
     }
 
+    /// Whether the run should have shown such a fact. Many nodes log what they have recovered only after a restart.
+    private boolean wasDue(FactKind kind) {
+        return kind != FactKind.STARTS
+                || history.nemesis(NemesisEvent.FaultInjected.class)
+                        .anyMatch(strike -> strike.effects().takesDown());
+    }
+
     /// For each single addition to the description that would give further rules, a sentence that names them.
     public List<String> hints() {
         Map<FactKind, List<String>> rules = new EnumMap<>(FactKind.class);
         for (NodeRule rule : NodeRule.values()) {
             List<FactKind> missing =
                     rule.needs.stream().filter(kind -> !isComplete && !has(kind)).toList();
-            if (missing.size() == 1 && missing.getFirst().example != null) {
+            if (missing.size() == 1
+                    && missing.getFirst().example != null
+                    && wasDue(missing.getFirst())) {
                 rules.computeIfAbsent(missing.getFirst(), kind -> new ArrayList<>())
                         .add(rule.statement());
             }
