@@ -195,6 +195,24 @@ public final class VerdictJson {
         }
     }
 
+    /// Returns what [#write] would put into a file.
+    public static String format(Judgement judgement) {
+        try {
+            return MAPPER.writeValueAsString(toJson(judgement));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /// Reads what [#format] has returned.
+    public static Judgement parse(String text) {
+        try {
+            return judgement(MAPPER.readTree(text));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /// A recorded verdict.
     ///
     /// @param path of the judged input, if the file has several verdicts; otherwise empty

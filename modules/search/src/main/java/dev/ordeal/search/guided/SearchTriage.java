@@ -3,6 +3,8 @@ package dev.ordeal.search.guided;
 import dev.ordeal.applicationchecks.serial.Anomaly;
 import dev.ordeal.applicationchecks.serial.SerialCheck;
 import dev.ordeal.checker.CheckRole;
+import dev.ordeal.checker.Judgement;
+import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.system.DescribedInJava;
@@ -127,6 +129,7 @@ final class SearchTriage {
                             suspect ->
                                     triageBug(
                                             planRepetition(plan, suspect),
+                                            VerdictJson.parse(result.verdict()),
                                             result.loadUntilEvidenceNanos().get(suspect),
                                             suspect,
                                             suspect.equals(result.bugs().getFirst())
@@ -177,6 +180,7 @@ final class SearchTriage {
                                 bug ->
                                         triageBug(
                                                 plan,
+                                                outcome.judgement(),
                                                 /* loadNanos= */ null,
                                                 bug,
                                                 bug.toSignature().violation(),
@@ -239,20 +243,25 @@ final class SearchTriage {
         /// @param loadNanos how much of the load the bug needs; null: all
         private Novelty triageBug(
                 Scenario plan,
+                Judgement judgement,
                 @Nullable Long loadNanos,
                 BugId suspect,
                 String what,
                 Suspects suspects)
                 throws InterruptedException {
             long cpuSeconds = cpuSeconds();
+            Triage triage = triage().suspecting(suspects).cuttingAt(loadNanos);
+            Triaged found = triage.recognizeAtOnce(plan, suspect, judgement).orElse(null);
+            String next =
+                    triage.mayShrink()
+                            ? ", and now shrinks and repeats it"
+                            : ", and now repeats it";
             listener.note(
-                    "try %s, after %s s of CPU: found a violation, and now shrinks and repeats it: %s"
-                            .formatted(index, cpuSeconds, what));
-            Triaged found =
-                    triage().suspecting(suspects)
-                            .cuttingAt(loadNanos)
-                            .run(plan, suspect)
-                            .orElse(null);
+                    "try %s, after %s s of CPU: found a violation%s: %s"
+                            .formatted(index, cpuSeconds, found == null ? next : "", what));
+            if (found == null) {
+                found = triage.run(plan, suspect).orElse(null);
+            }
             if (found == null) {
                 return Novelty.UNCONFIRMED;
             }

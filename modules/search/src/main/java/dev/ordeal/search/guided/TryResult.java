@@ -3,6 +3,7 @@ package dev.ordeal.search.guided;
 import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.CheckRole;
 import dev.ordeal.checker.Finding;
+import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.checker.progress.OperationProgress;
 import dev.ordeal.nemesis.fault.Strike;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// What a worker sends back for a try of the guided search.
 ///
 /// @param bugs of the unshrunk plan; empty unless it is violated
+/// @param verdict its judgement as JSON, which unlike the object can be sent between machines; empty unless it is violated
 /// @param loadUntilEvidenceNanos for the bugs that showed during the load, how much of the load they need
 /// @param maskingChecks the violated checks, if a check of the user got no verdict beside them. A violated run does not wait for late work
 /// @param bounds without those that the search accounts for by itself
@@ -43,6 +45,7 @@ import org.jspecify.annotations.Nullable;
 record TryResult(
         Observation observation,
         List<BugId> bugs,
+        String verdict,
         Map<BugId, Suspects> suspects,
         Map<BugId, Long> loadUntilEvidenceNanos,
         List<String> maskingChecks,
@@ -69,6 +72,7 @@ record TryResult(
                         ? seen.excused(HarmlessCause.TOO_SLOW)
                         : seen,
                 bugs,
+                bugs.isEmpty() ? "" : VerdictJson.format(outcome.judgement()),
                 bugs.stream()
                         .collect(
                                 Collectors.toMap(
@@ -151,6 +155,7 @@ record TryResult(
         return new TryResult(
                 observation.excused(HarmlessCause.DATA_SIZE_REJECTED).with(Map.of()),
                 List.of(),
+                "",
                 Map.of(),
                 Map.of(),
                 List.of(),

@@ -144,6 +144,20 @@ public final class Triage {
         return this;
     }
 
+    /// Recognizes a known bug in the run that has shown it, if there is no time for shrinking. The plan would be repeated only to guard
+    /// against a false alarm, and a known bug raises none.
+    public Optional<Triaged> recognizeAtOnce(Scenario plan, BugId bug, Judgement judgement) {
+        if (mayShrink() || plan.isSerialCheck(bug.check()) || plan.onlyComparesVersions()) {
+            return Optional.empty();
+        }
+        return Violation.of(bug, cutAtEvidence(plan).orElse(plan), judgement)
+                .flatMap(found -> recognize(found, classify(found, maxRuns == 0)));
+    }
+
+    public boolean mayShrink() {
+        return maxRuns > 0 && !shrinkingTime.isZero();
+    }
+
     /// Does all steps. A plan for real nodes is not shrunk.
     ///
     /// @return empty if the violation did not repeat
@@ -263,7 +277,7 @@ public final class Triage {
 
     /// As [#shrink], but empty also if there is no time, or the plan does not repeat exactly, or its first run fails.
     public Optional<Shrunk> shrinkIfPossible(Scenario plan, @Nullable BugId bug) {
-        if (maxRuns == 0 || shrinkingTime.isZero() || !Executor.of(plan).isDeterministic()) {
+        if (!mayShrink() || !Executor.of(plan).isDeterministic()) {
             return Optional.empty();
         }
         try {
