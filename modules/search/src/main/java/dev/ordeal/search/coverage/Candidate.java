@@ -3,6 +3,7 @@ package dev.ordeal.search.coverage;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.KillForGood;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
 /// @param whole with operations beyond the end, for a variant that runs longer
 /// @param endNanos the length of its load
 public record Candidate(Scenario whole, long endNanos) {
+    private static final int MIN_OPERATIONS_OF_TAIL = 20;
+
     /// Returns the try that runs the whole of a plan.
     public static Candidate of(Scenario plan) {
         return new Candidate(plan, plan.spec().time().toNanos());
@@ -50,15 +53,22 @@ public record Candidate(Scenario whole, long endNanos) {
                 Math.min(longestNanos(), nanos + maxRecoveryNanos));
     }
 
-    /// Removes the round that [#endingFaultsAt] has added, if it begins after the cut: it would lift the faults of a new tail.
-    public Candidate withoutRecoveryAfter(long cutNanos) {
+    /// Removes the rounds that begin after the cut, because they would lift the faults of a new tail.
+    public Candidate withoutRoundsAfter(long cutNanos) {
         Timing timing = whole.timing();
-        if (timing == null || !timing.endsAtRecovery()) {
+        if (timing == null) {
             return this;
         }
         List<Timing.Round> kept =
                 timing.laterRounds().stream().filter(it -> it.atNanos() <= cutNanos).toList();
         return new Candidate(whole.withTiming(timing.withLaterRounds(kept)), endNanos);
+    }
+
+    /// Finds the last time of the load after which enough operations are left for a new tail; negative if there is none.
+    public long findLastCut() {
+        List<Arrival> arrivals = whole.plan().arrivals();
+        int index = arrivals.size() - MIN_OPERATIONS_OF_TAIL;
+        return index < 0 ? -1 : arrivals.get(index).atNanos();
     }
 
     public long longestNanos() {

@@ -2,61 +2,111 @@ package dev.ordeal.search.coverage;
 
 import dev.ordeal.search.Rng;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/// The plans that were the first to show something, and how many tries have shown that since. What stays rare is drawn most.
+/// Counts how many tries have shown each feature, and keeps for the rare ones the plan that shows them earliest.
 public final class Corpus {
-    private static final int MOST_PLANS = 300;
+    private static final int MAX_PLANS = 300;
 
-    /// A feature, and the plan that first showed it.
+    /// A feature, and a plan that shows it.
     ///
     /// @param atNanos the time of the load at which the plan shows the feature
     public record Entry(Feature feature, long atNanos, Candidate plan) {}
 
-    private final Map<Feature, Integer> triesByFeature = new HashMap<>();
+    /// The number of tries of a search and of those before it, and how many of them have shown each feature.
+    public record Counts(int tries, Map<Feature, Integer> features) {}
 
-    /// For each plan, what was new in it.
+    private final Map<Feature, Integer> triesByFeature = new LinkedHashMap<>();
+    private final Map<Feature, Entry> entries = new HashMap<>();
+
+    /// For each plan, its entries.
     private final List<List<Entry>> plans = new ArrayList<>();
 
-    public void count(Feature feature) {
-        triesByFeature.merge(feature, 1, Integer::sum);
+    private int tries;
+
+    /// Counts a try with the features that it has shown.
+    public void count(Collection<Feature> shown) {
+        tries++;
+        shown.forEach(feature -> triesByFeature.merge(feature, 1, Integer::sum));
     }
 
-    public void keep(List<Entry> news) {
-        if (plans.size() == MOST_PLANS) {
+    /// Whether a known feature is rare, and a plan that shows it at this time would be much cheaper to continue than the kept one.
+    public boolean wants(Feature feature, long atNanos) {
+        return 2 * countTries(feature) <= tries && isBetter(feature, atNanos);
+    }
+
+    private boolean isBetter(Feature feature, long atNanos) {
+        Entry kept = entries.get(feature);
+        return kept == null || 2 * atNanos < kept.atNanos;
+    }
+
+    /// Keeps a plan with those of its entries that no better plan has.
+    public void keep(List<Entry> offered) {
+        List<Entry> better = new ArrayList<>(offered);
+        better.removeIf(entry -> !isBetter(entry.feature, entry.atNanos));
+        better.forEach(entry -> entries.put(entry.feature, entry));
+        plans.add(better);
+        plans.forEach(plan -> plan.removeIf(entry -> !entry.equals(entries.get(entry.feature))));
+        plans.removeIf(List::isEmpty);
+        if (plans.size() > MAX_PLANS) {
             plans.sort(rarestFirst());
-            plans.removeLast();
+            plans.removeLast().forEach(entry -> entries.remove(entry.feature));
         }
-        plans.add(news);
     }
 
-    /// The rarest of so many that are drawn.
-    public Optional<Entry> rarest(int drawn, Predicate<Feature> wanted, Rng rng) {
-        List<Entry> entries =
+    public boolean hasPlans() {
+        return !plans.isEmpty();
+    }
+
+    /// Draws so many of the wanted entries, and returns the rarest. Of equally rare ones, it takes the cheapest to reach.
+    public Optional<Entry> drawRareEntry(int draws, Predicate<Feature> isWanted, Rng rng) {
+        List<Entry> wanted =
                 plans.stream()
                         .flatMap(List::stream)
-                        .filter(entry -> wanted.test(entry.feature))
+                        .filter(entry -> isWanted.test(entry.feature))
                         .toList();
-        return IntStream.range(0, entries.isEmpty() ? 0 : drawn)
-                .mapToObj(round -> rng.oneOf(entries))
-                .min(Comparator.comparingInt(this::tries));
+        return drawFirst(
+                wanted,
+                draws,
+                Comparator.comparingInt((Entry entry) -> countTries(entry.feature))
+                        .thenComparingLong(Entry::atNanos),
+                rng);
     }
 
-    /// A kind of event that no survey had.
-    public Optional<String> rareEvent(Predicate<String> wanted, Rng rng) {
-        return rarest(
-                        3,
-                        feature ->
-                                feature.kind() == Feature.Kind.EVENT
-                                        && wanted.test(feature.subject()),
-                        rng)
-                .map(entry -> entry.feature.subject());
+    /// Lists the kinds of event that any try has shown.
+    public List<Feature> listEvents() {
+        return triesByFeature.keySet().stream()
+                .filter(feature -> feature.kind() == Feature.Kind.EVENT)
+                .toList();
+    }
+
+    /// Draws so many of these features, and returns the one that the fewest tries have shown.
+    public Optional<Feature> drawRarest(List<Feature> features, int draws, Rng rng) {
+        return drawFirst(features, draws, Comparator.comparingInt(this::countTries), rng);
+    }
+
+    private static <T> Optional<T> drawFirst(
+            List<T> choices, int draws, Comparator<T> order, Rng rng) {
+        return Stream.generate(() -> rng.oneOf(choices))
+                .limit(choices.isEmpty() ? 0 : draws)
+                .min(order);
+    }
+
+    /// The share of all tries that have shown a feature, up to 1.
+    public double computeShare(Feature feature) {
+        return Math.min(1, (double) countTries(feature) / Math.max(1, tries));
+    }
+
+    private int countTries(Feature feature) {
+        return triesByFeature.getOrDefault(feature, 0);
     }
 
     public List<List<Entry>> rarestPlans(int limit) {
@@ -64,16 +114,23 @@ public final class Corpus {
     }
 
     private Comparator<List<Entry>> rarestFirst() {
-        return Comparator.comparingInt(
-                entries -> entries.stream().mapToInt(this::tries).min().orElseThrow());
+        return Comparator.comparingInt(plan ->
+                plan.stream().map(Entry::feature).mapToInt(this::countTries).min().orElseThrow());
     }
 
-    /// Takes over the count of an earlier search. Each search adds one, so that what the program no longer shows does not stay the rarest.
-    public void inheritCount(Feature feature, int tries) {
-        triesByFeature.put(feature, tries + 1);
+    /// Returns the counts that a later search needs: those of events, and of the features that have a plan.
+    public Counts counts() {
+        Map<Feature, Integer> needed = new LinkedHashMap<>(triesByFeature);
+        needed.keySet()
+                .removeIf(feature ->
+                        feature.kind() != Feature.Kind.EVENT && !entries.containsKey(feature));
+        return new Counts(tries, needed);
     }
 
-    public int tries(Entry entry) {
-        return triesByFeature.getOrDefault(entry.feature, 0);
+    /// Takes over the counts of earlier searches. Each search adds one, so that what the program no longer shows does not stay the rarest.
+    public void inherit(Counts earlier) {
+        tries += earlier.tries;
+        earlier.features.forEach(
+                (feature, count) -> triesByFeature.merge(feature, count + 1, Integer::sum));
     }
 }

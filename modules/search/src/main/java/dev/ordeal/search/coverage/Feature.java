@@ -59,12 +59,6 @@ public record Feature(Kind kind, String subject, String previous) implements Ser
         return (kind == Kind.EVENT || kind == Kind.START_EVENT) && Event.isMessage(subject);
     }
 
-    public boolean isOfTwoEvents() {
-        return kind == Kind.PAIR
-                || kind == Kind.REPEATED_ON_ONE_NODE
-                || kind == Kind.REPEATED_ON_TWO_NODES;
-    }
-
     public boolean isAssertion() {
         return kind == Kind.EXPECTED || kind == Kind.REACHED;
     }

@@ -115,6 +115,10 @@ public record Transfers(int logged, int inTraffic, List<String> events) implemen
         return new Transfers(logged.size(), inTraffic.size(), kinds);
     }
 
+    public Transfers masked(HeaderMask mask) {
+        return new Transfers(logged, inTraffic, events.stream().map(mask::apply).toList());
+    }
+
     private static List<Lag> findLags(History history) {
         Map<Object, List<FaultInjected>> inForce = new HashMap<>();
         List<Lag> lags = new ArrayList<>();

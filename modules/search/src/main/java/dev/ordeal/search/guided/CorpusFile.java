@@ -28,7 +28,7 @@ import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/// The best plans of a search, from which a later search starts. They are not run again, only mutated, so they cost no tries.
+/// The best plans of a search, from which a later search starts. They are not run again, only continued, so they cost no tries.
 ///
 /// @param description the fingerprint of the system's description. With another one, the plans may have faults or settings that it forbids
 /// @param searches what it and those before it have tested
@@ -38,16 +38,16 @@ record CorpusFile(
         int formatVersion,
         String description,
         List<StoredPlan> plans,
+        Corpus.Counts counts,
         EarlierSearches searches,
         ProgramFingerprints programs,
         List<StoreSurvey.Finished> surveys) {
-    private static final int VERSION = 4;
+    private static final int VERSION = 5;
     private static final int MAX_PLANS = 60;
 
     record StoredPlan(String plan, long endNanos, List<StoredFeature> features) {}
 
-    /// @param tries how many tries have shown it since, in all searches
-    record StoredFeature(Feature feature, long atNanos, int tries) {}
+    record StoredFeature(Feature feature, long atNanos) {}
 
     static void write(
             Path file,
@@ -65,10 +65,7 @@ record CorpusFile(
                             plan.endNanos(),
                             entries.stream()
                                     .map(entry ->
-                                            new StoredFeature(
-                                                    entry.feature(),
-                                                    entry.atNanos(),
-                                                    corpus.tries(entry)))
+                                            new StoredFeature(entry.feature(), entry.atNanos()))
                                     .toList()));
         }
         Path partial =
@@ -83,6 +80,7 @@ record CorpusFile(
                                 VERSION,
                                 ProgramFingerprints.ofDescription(space.base()),
                                 plans,
+                                corpus.counts(),
                                 searches,
                                 programs,
                                 surveys));
@@ -129,6 +127,7 @@ record CorpusFile(
         if (!description.equals(ProgramFingerprints.ofDescription(space.base()))) {
             return "the best plans of the last search are not used, because the description has changed";
         }
+        corpus.inherit(counts);
         long added = plans.stream().filter(plan -> add(plan, corpus, space)).count();
         return "starting from the best plans of the last search: " + Plural.plain(added, "plan");
     }
@@ -160,7 +159,6 @@ record CorpusFile(
                 stored.features.stream()
                         .map(each -> new Corpus.Entry(each.feature, each.atNanos, candidate))
                         .toList());
-        stored.features.forEach(each -> corpus.inheritCount(each.feature, each.tries));
         return true;
     }
 }

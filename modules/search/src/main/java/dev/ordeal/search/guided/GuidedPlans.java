@@ -198,7 +198,14 @@ final class GuidedPlans implements PlanSource {
     CoverageDelta delta(Observation ofNextTry) {
         Observation seen = planner.trim(tries, ofNextTry);
         return CoverageDelta.of(
-                seen.measuring(seen.measurements().keepingTimers(bounds::lacks)), featureNumbers);
+                seen.measuring(seen.measurements().keepingTimers(bounds::lacks)),
+                featureNumbers,
+                (feature, nanos) -> canContinue(tries, seen) && corpus().wants(feature, nanos));
+    }
+
+    /// Whether later tries can go on from a moment of this one. Those after a violated one would show its violation again.
+    private boolean canContinue(int index, Observation seen) {
+        return seen.hidesNoViolation() && planner.canContinue(index);
     }
 
     SearchBounds bounds() {
@@ -220,6 +227,9 @@ final class GuidedPlans implements PlanSource {
                 experiments.countEvaluated(line.evaluatedChecks());
                 if (line.isPlanUnknown()) {
                     insertUnknownTry(line);
+                }
+                if (line.hasOnlyKnownBugs()) {
+                    planner.noteKnownBug(Objects.requireNonNullElse(line.unlearnedIndex(), tries));
                 }
                 if (line.unlearnedIndex() == null) {
                     learn(line.lesson(), line.syscalls().total());
@@ -271,7 +281,7 @@ final class GuidedPlans implements PlanSource {
 
     /// Counts the experiments of the violated tries that have not run again. Call it once, after the last try.
     void countUnlearnedViolations() {
-        unlearnedViolations.tailMap(tries).forEach(planner::countViolation);
+        unlearnedViolations.subMap(tries, generationEnd).forEach(planner::countViolation);
     }
 
     /// Whether a fault of this kind took effect in any try.
@@ -284,7 +294,7 @@ final class GuidedPlans implements PlanSource {
     /// Makes room for a try whose plan is unknown. Nothing tells which experiments it had, so they stay pending.
     private void insertUnknownTry(Journal.Line line) {
         keepWithoutExperiment(line.lesson().observation().anomalies());
-        if (line.unlearnedIndex() == null && planner.insertUnknownTry()) {
+        if (line.unlearnedIndex() == null && planner.insertUnknownTry(tries)) {
             hasUnknownTries = true;
             generationEnd++;
         }
@@ -340,24 +350,32 @@ final class GuidedPlans implements PlanSource {
         rememberWhatWasTested(seen);
         bounds.add(seen);
         planner.count(index, seen, syscalls);
-        // The tails of a violated plan would show its violation again.
-        Candidate plan =
-                seen.behaviours().isEmpty() || seen.result() != ExitCode.VALID
-                        ? null
-                        : planner.findPlanForCorpus(index).orElse(null);
-        List<Corpus.Entry> entries = new ArrayList<>();
-        seen.behaviours()
-                .forEach((feature, nanos) -> {
-                    if (plan != null && nanos != Features.NO_TIME) {
-                        entries.add(new Corpus.Entry(feature, nanos, plan));
-                    }
-                    featureNumbers.put(feature, features.size());
-                    features.add(feature);
-                });
+        List<Corpus.Entry> entries =
+                canContinue(index, seen) ? listEntries(index, delta) : List.of();
+        for (Feature feature : seen.behaviours().keySet()) {
+            featureNumbers.put(feature, features.size());
+            features.add(feature);
+        }
         pending.add(() -> teachPlanner(index, delta, entries));
         if (tries == generationEnd) {
             endGeneration();
         }
+    }
+
+    /// Lists the moments at which later tries may leave the plan of this one.
+    private List<Corpus.Entry> listEntries(int index, CoverageDelta delta) {
+        Map<Feature, Long> times = new LinkedHashMap<>(delta.observation().behaviours());
+        delta.times().forEach((number, nanos) -> times.put(features.get(number), nanos));
+        times.values().removeIf(nanos -> nanos == Features.NO_TIME);
+        if (times.isEmpty()) {
+            return List.of();
+        }
+        Candidate plan = planner.draw(index);
+        long lastCutNanos = plan.findLastCut();
+        return times.entrySet().stream()
+                .filter(time -> time.getValue() <= lastCutNanos)
+                .map(time -> new Corpus.Entry(time.getKey(), time.getValue(), plan))
+                .toList();
     }
 
     /// Lets the planner learn from the tries so far.
@@ -369,10 +387,14 @@ final class GuidedPlans implements PlanSource {
 
     private void teachPlanner(int index, CoverageDelta delta, List<Corpus.Entry> entries) {
         planner.learn(index, delta.observation());
+        corpus().count(
+                        Stream.concat(
+                                        delta.observation().behaviours().keySet().stream(),
+                                        delta.knownNumbers().mapToObj(features::get))
+                                .toList());
         if (!entries.isEmpty()) {
             corpus().keep(entries);
         }
-        delta.knownNumbers().mapToObj(features::get).forEach(corpus()::count);
         draws.events().addAll(delta.observation().behaviours().keySet());
     }
 }

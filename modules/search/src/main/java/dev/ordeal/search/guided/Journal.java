@@ -24,6 +24,7 @@ import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.ProgramFingerprints;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -53,7 +54,7 @@ public final class Journal implements AutoCloseable {
     private static final String HEADER = "search.json";
 
     /// Each line has it, because a resumed search may append to lines of another version.
-    private static final int VERSION = 7;
+    private static final int VERSION = 8;
 
     private static final String VERSION_FIELD = "formatVersion";
 
@@ -77,7 +78,13 @@ public final class Journal implements AutoCloseable {
             @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
                     List<Bound> bounds,
             @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean isPlanUnknown)
-            implements Entry {}
+            implements Entry {
+        /// Whether the try is violated, but only by bugs that the user has listed or that earlier tries have found.
+        boolean hasOnlyKnownBugs() {
+            return lesson.observation().result() == ExitCode.VIOLATED
+                    && discoveries.stream().allMatch(found -> found.run().isEmpty());
+        }
+    }
 
     /// What a serial try has shown that a resumed search runs again.
     ///

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 /// | 2 | `finished`: by the id of an experiment, how often searches have finished it with any build |
 /// | 3 | `searches` and the build with which they passed, in place of `finished` |
 /// | 4 | the surveys of a replicated system |
+/// | 5 | `counts` for all kinds of event, in place of the `tries` of each plan's features; a survey has the mask of its headers |
 public final class CorpusMigration {
     private CorpusMigration() {}
 
@@ -29,6 +30,32 @@ public final class CorpusMigration {
         }
         if (version < 4) {
             Trees.setDefault(corpus, "surveys", List.of());
+        }
+        if (version < 5) {
+            moveCounts(corpus);
+            corpus.path("surveys").forEach(survey -> addMask(survey.path("seen")));
+        }
+    }
+
+    /// The number of tries was not stored, so all features count as common until the new search has made more tries.
+    private static void moveCounts(ObjectNode corpus) {
+        ObjectNode counts = corpus.putObject("counts").put("tries", 0).putObject("features");
+        for (JsonNode plan : corpus.path("plans")) {
+            for (JsonNode stored : plan.path("features")) {
+                if (stored instanceof ObjectNode feature) {
+                    // The try that was the first to show it did not count.
+                    counts.put(
+                            feature.path("feature").asText(), feature.path("tries").intValue() + 1);
+                    feature.remove("tries");
+                }
+            }
+        }
+    }
+
+    /// Gives the observation of an older survey an empty mask, because its search told messages apart by all their first bytes.
+    static void addMask(JsonNode observation) {
+        if (observation.at("/measurements/survey") instanceof ObjectNode facts) {
+            facts.putArray("mask");
         }
     }
 

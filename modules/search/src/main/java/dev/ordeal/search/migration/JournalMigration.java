@@ -33,6 +33,7 @@ import java.util.Optional;
 /// | 5 | each line has its version; a search with the serial check has one survey instead of two |
 /// | 6 | failed retries, and the facts of a survey |
 /// | 7 | the rivals of episodes, and tries that repeat experiments because of them; the rounds of a store's first pass, in place of its crash points |
+/// | 8 | another order of the tries of a store; the mask of its headers, and the times of known features |
 ///
 /// @param ownChecks the checks that the user has written, and does not ignore
 /// @param results has the records of the findings
@@ -49,6 +50,12 @@ public record JournalMigration(RunSpec spec, List<String> ownChecks, Path result
         int version = line.path("formatVersion").intValue();
         if (line.at("/lesson/observation/measurements/startCost") instanceof ObjectNode cost) {
             cost.remove("crashPoints");
+        }
+        if (version < 8 && line.at("/lesson/observation") instanceof ObjectNode observation) {
+            CorpusMigration.addMask(observation);
+            if (!spec.testsApplication()) {
+                line.put("isPlanUnknown", true);
+            }
         }
         if (version >= 7 || (version >= 5 && !hadOtherTries())) {
             return; // Otherwise versions 6 and 7 only added fields that a line may leave out.

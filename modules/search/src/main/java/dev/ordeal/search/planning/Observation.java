@@ -169,13 +169,6 @@ public record Observation(
                 result, cause, sentence, virtualNanos, outageNanos, others, measurements);
     }
 
-    /// The same try without the behaviours that consist of two events.
-    public Observation withoutPairs() {
-        Map<Feature, Long> others = new LinkedHashMap<>(behaviours);
-        others.keySet().removeIf(Feature::isOfTwoEvents);
-        return with(others);
-    }
-
     /// The same try with only those behaviours that are faults which took effect.
     public Observation withOnlyFaults() {
         Map<Feature, Long> faults = new LinkedHashMap<>(behaviours);

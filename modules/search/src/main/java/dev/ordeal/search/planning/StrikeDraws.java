@@ -6,14 +6,14 @@ import dev.ordeal.search.Rng;
 import dev.ordeal.search.Tolerance;
 import dev.ordeal.search.coverage.Candidate;
 import dev.ordeal.search.coverage.Corpus;
+import dev.ordeal.search.coverage.Feature;
 import dev.ordeal.search.strategy.Bursts;
 import dev.ordeal.search.strategy.CrashPoints;
 import dev.ordeal.search.strategy.EventCatalog;
-import dev.ordeal.search.strategy.EventRule;
 import dev.ordeal.search.strategy.FaultStrategy;
+import dev.ordeal.search.strategy.Reactions;
 import dev.ordeal.search.strategy.Weights;
 import dev.ordeal.search.strategy.Window;
-import dev.ordeal.virtual.world.Event;
 import dev.ordeal.workloads.plan.RunSpec;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,9 +23,6 @@ import java.util.function.UnaryOperator;
 
 /// Draws the strikes of the tries that are left to the strategies, from the events and plans of earlier generations.
 public record StrikeDraws(Space space, EventCatalog events, Corpus corpus) {
-    /// No plan is mutated before this number of tries.
-    public static final int FIRST_MUTATION = 16;
-
     public StrikeDraws(Space space) {
         this(space, new EventCatalog(), new Corpus());
     }
@@ -43,8 +40,8 @@ public record StrikeDraws(Space space, EventCatalog events, Corpus corpus) {
                 && rng.percent(Weights.FIRST_START_CRASH_PERCENT)) {
             strikes.addAll(CrashPoints.inFirstStart(window));
         }
-        if (rng.percent(Weights.RARE_WORK_CRASH_PERCENT)) {
-            strikes.addAll(CrashPoints.inRareWork(window, corpus));
+        if (rng.percent(Weights.REACTIONS_IN_DRAWN_TRY_PERCENT)) {
+            strikes.addAll(new Reactions(window).draw(corpus));
         }
         if (rng.percent(Weights.BURSTS_PERCENT)) {
             load =
@@ -60,45 +57,46 @@ public record StrikeDraws(Space space, EventCatalog events, Corpus corpus) {
         return load.continued(0, strikes, load.endNanos());
     }
 
-    /// Cuts a kept plan where it shows something rare. If that is an event, a fault may fall on it.
-    public Optional<Candidate> drawMutation(
+    /// Draws a *follow-up*: it repeats a kept plan up to the moment at which that showed something rare, mostly strikes right there, and
+    /// goes on with other faults. Empty if the corpus has no plan.
+    public Optional<Candidate> drawFollowUp(
             long electionNanos, UnaryOperator<Window> narrowing, Rng rng) {
+        boolean followsEvent = rng.percent(Weights.FOLLOW_UP_OF_EVENT_PERCENT);
+        int draws = (int) rng.logBetween(4, 40);
+        return corpus.drawRareEntry(
+                        draws,
+                        feature ->
+                                followsEvent
+                                        && feature.kind() == Feature.Kind.EVENT
+                                        && !feature.isMessage(),
+                        rng)
+                .or(() -> corpus.drawRareEntry(draws, feature -> true, rng))
+                .map(entry -> followUp(entry, electionNanos, narrowing, rng));
+    }
+
+    private Candidate followUp(
+            Corpus.Entry entry, long electionNanos, UnaryOperator<Window> narrowing, Rng rng) {
+        Candidate plan = entry.plan();
         Optional<String> event =
-                rng.percent(Weights.MUTATION_AT_EVENT_PERCENT) ? events.any(rng) : Optional.empty();
-        boolean hitsEvent = event.isPresent();
-        Optional<Corpus.Entry> kept =
-                hitsEvent
-                        ? corpus.rarest(1, feature -> feature.lastEvent().equals(event), rng)
-                        : corpus.rarest(
-                                (int) rng.logBetween(4, 40),
-                                feature -> feature.lastEvent().filter(Event::isMessage).isEmpty(),
-                                rng);
-        return kept.map(entry -> {
-            long cut =
-                    Math.max(
-                            1,
-                            entry.atNanos()
-                                    + (hitsEvent
-                                            ? -Window.MILLI
-                                            : rng.logBetween(1_000, electionNanos)));
-            long end =
-                    space.either(
-                            Space.Part.TIME,
-                            entry.plan().endNanos(),
-                            Math.min(
-                                    entry.plan().longestNanos(),
-                                    cut + rng.logBetween(3 * electionNanos, 12 * electionNanos)));
-            Window window = narrowing.apply(window(entry.plan(), cut, end, electionNanos, rng));
-            List<Strike> tail = new ArrayList<>();
-            if (hitsEvent) {
-                EventRule.drawn(window, event.orElseThrow(), Weights.FAULTS_AT_EVENTS)
-                        .ifPresent(rule -> tail.addAll(rule.strikes(rng.logBetween(1, 6))));
-            }
-            tail.addAll(FaultStrategy.drawSome(window));
-            return entry.plan()
-                    .withoutRecoveryAfter(cut)
-                    .continued(Math.min(cut, entry.plan().endNanos()), tail, end);
-        });
+                entry.feature()
+                        .lastEvent()
+                        .filter(_ -> rng.percent(Weights.FOLLOW_UP_HITS_EVENT_PERCENT));
+        long cutNanos = entry.atNanos() + 1;
+        long endNanos =
+                space.either(
+                        Space.Part.TIME,
+                        plan.endNanos(),
+                        Math.min(
+                                plan.longestNanos(),
+                                cutNanos + rng.logBetween(4 * electionNanos, 14 * electionNanos)));
+        Window window = narrowing.apply(window(plan, cutNanos, endNanos, electionNanos, rng));
+        Reactions reactions = new Reactions(window);
+        List<Strike> tail = new ArrayList<>(FaultStrategy.drawSome(window));
+        tail.addAll(reactions.draw(corpus));
+        event.flatMap(kind -> reactions.drawAt(kind, Math.max(0, entry.atNanos() - Window.MILLI)))
+                .ifPresent(tail::add);
+        return plan.withoutRoundsAfter(cutNanos)
+                .continued(Math.min(cutNanos, plan.endNanos()), tail, endNanos);
     }
 
     public Window window(Candidate plan, long fromNanos, long toNanos, long unitNanos, Rng rng) {

@@ -4,6 +4,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.search.coverage.Features;
+import dev.ordeal.search.coverage.HeaderMask;
 import dev.ordeal.search.strategy.Window;
 import dev.ordeal.virtual.world.ThreadProfile;
 import dev.ordeal.workloads.execute.Outcome;
@@ -21,13 +22,15 @@ import java.util.stream.IntStream;
 /// @param servedAtEnd whether an operation from the last second of the load succeeded
 /// @param threads the calls of the nodes after their starts
 /// @param virtualSeconds the time in which those calls were made
+/// @param mask of the headers of its messages
 public record SurveyFacts(
         List<Long> strikeNanos,
         long leaderChanges,
         long electionNanos,
         boolean servedAtEnd,
         ThreadProfile.Calls threads,
-        long virtualSeconds)
+        long virtualSeconds,
+        HeaderMask mask)
         implements Serializable {
 
     /// Empty if the try has drawn faults.
@@ -48,7 +51,13 @@ public record SurveyFacts(
                         measureElection(history),
                         hasServedInSecondBefore(loadNanos + plan.spec().time().toNanos(), history),
                         outcome.trace().threads().calls(),
-                        Math.max(1, history.endNanos() / Window.SECOND)));
+                        Math.max(1, history.endNanos() / Window.SECOND),
+                        HeaderMask.learn(
+                                outcome.trace().events(),
+                                history.nemesis(NemesisEvent.FaultInjected.class)
+                                        .mapToLong(NemesisEvent::timeNanos)
+                                        .findFirst()
+                                        .orElse(history.endNanos()))));
     }
 
     private static boolean hasServedInSecondBefore(long endNanos, History history) {

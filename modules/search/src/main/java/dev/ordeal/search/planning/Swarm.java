@@ -106,11 +106,19 @@ public final class Swarm {
 
         /// The systems that get rounds pay much for each operation and each client, and earlier rounds have already given them a history.
         static final Extent OF_ROUND = new Extent(6, 16, 40, 200, 6);
+
+        /// Enough writes that a node which is away for half of it may need a snapshot.
+        static final Extent OF_BUSY_ROUND = new Extent(10, 18, 200, 500, 8);
     }
 
     /// Draws one of several rounds, for [#joined].
     public Candidate drawRound(int nodes, long electionNanos, Rng rng) {
         return draw(Extent.OF_ROUND, nodes, electionNanos, OptionalInt.empty(), rng);
+    }
+
+    /// Draws a round with more operations.
+    public Candidate drawBusyRound(int nodes, long electionNanos, Rng rng) {
+        return draw(Extent.OF_BUSY_ROUND, nodes, electionNanos, OptionalInt.empty(), rng);
     }
 
     /// Its load is twice as long as it runs, so that it has room for new tails.
@@ -187,7 +195,9 @@ public final class Swarm {
     /// new keys, so that it overwrites no evidence, and the judge gets short histories.
     ///
     /// @param recoveryNanos the pause of the load before each later round
-    public Candidate joined(List<Candidate> rounds, long recoveryNanos, Rng rng) {
+    /// @param settings replace the drawn ones, but not those that the user has given
+    public Candidate joined(
+            List<Candidate> rounds, long recoveryNanos, Map<String, String> settings, Rng rng) {
         List<RunPlan.Period> periods = new ArrayList<>();
         List<Timing.Round> later = new ArrayList<>();
         long endNanos = 0;
@@ -222,7 +232,7 @@ public final class Swarm {
                         keys,
                         periods.getLast().toNanos(),
                         first.spec().timeout().toNanos());
-        RunSpec spec = spec(size, first.spec().seed(), first.spec().options());
+        RunSpec spec = spec(size, first.spec().seed(), override(first.spec(), settings));
         return new Candidate(
                 first.with(spec, RunPlan.of(spec, periods))
                         .withTiming(
@@ -238,9 +248,6 @@ public final class Swarm {
     public Scenario inPeriods(
             Candidate drawn, List<RunPlan.Period> periods, Map<String, String> settings) {
         RunSpec old = drawn.whole().spec();
-        Map<String, String> options = new TreeMap<>(old.options());
-        options.putAll(settings);
-        options.putAll(base.options());
         Size size =
                 new Size(
                         old.nodes(),
@@ -252,8 +259,15 @@ public final class Swarm {
                                 .orElseThrow(),
                         periods.getLast().toNanos(),
                         old.timeout().toNanos());
-        RunSpec spec = spec(size, old.seed(), options);
+        RunSpec spec = spec(size, old.seed(), override(old, settings));
         return drawn.whole().with(spec, RunPlan.of(spec, periods));
+    }
+
+    private Map<String, String> override(RunSpec drawn, Map<String, String> settings) {
+        Map<String, String> options = new TreeMap<>(drawn.options());
+        options.putAll(settings);
+        options.putAll(base.options());
+        return options;
     }
 
     private static OperationMix drawnMix(Rng rng) {

@@ -12,21 +12,27 @@ import java.util.Optional;
 /// Plans the tries of a search, generation by generation. A plan depends only on the seed and on what earlier generations have shown.
 /// Stores and applications have a planner each, and the default methods are those that only one of them needs.
 public interface TryPlanner {
+    /// The most tries of one generation. They can run at once.
+    int MAX_GENERATION = 64;
+
     /// Decides what the tries of the generation that begins with `first` do, and returns the index after them.
     int assignGeneration(int first);
 
     /// Plans a try that has been assigned.
     Scenario plan(int index);
 
-    /// Returns the plan with which the corpus keeps a try; empty if later tries cannot continue it.
-    Optional<Candidate> findPlanForCorpus(int index);
+    /// Draws the plan of a try as the corpus keeps it: with room for a longer load, and without the rules of the search.
+    Candidate draw(int index);
+
+    /// Whether later tries can repeat the beginning of this one, and go on differently.
+    boolean canContinue(int index);
 
     boolean isSurvey(int index);
 
     /// Plans the first survey, also if an earlier search has made it.
     Scenario planFirstSurvey();
 
-    /// Removes from an observation what the journal need not store.
+    /// Reduces an observation to what the search keeps of it.
     Observation trim(int index, Observation seen);
 
     /// Takes a try as soon as it is over. That changes no plan of its generation.
@@ -54,6 +60,9 @@ public interface TryPlanner {
 
     /// Takes a try that was cut short or came out of order.
     default void noteUnlearned(Observation seen) {}
+
+    /// Is told, before a violated try is counted, that it has shown no new bug.
+    default void noteKnownBug(int index) {}
 
     /// Lists the mistakes without whose opportunity the search is not valid.
     default List<Mistake> listRequiredMistakes() {
@@ -103,10 +112,8 @@ public interface TryPlanner {
     /// Takes only the anomalies of a serial try.
     default void noteAnomalies(int index, SerialLesson lesson) {}
 
-    /// Makes room for a stored try whose plan is unknown. Returns whether the later tries have moved for it.
-    default boolean insertUnknownTry() {
-        return false;
-    }
+    /// Makes room for the next stored try, whose plan is unknown. Returns whether the later tries have moved for it.
+    boolean insertUnknownTry(int index);
 
     /// Estimates what the listed experiments have cost so far, in any unit; 0 if that is unknown.
     default double spentCost() {

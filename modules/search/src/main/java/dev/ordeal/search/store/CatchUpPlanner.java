@@ -34,14 +34,11 @@ import java.util.TreeMap;
 /// events that earlier transfers have shown.
 final class CatchUpPlanner {
 
-    /// One of this many tries makes a node catch up. It costs about three times as much as the others.
-    private static final int INTERVAL = 8;
-
-    /// The index of the first catch-up try.
-    private static final int FIRST_TRY = 6;
-
-    /// After this many catch-up tries without a transfer, the search has them a quarter as often.
+    /// After this many catch-up tries without a transfer, more of them [seem futile][#seemsFutile].
     private static final int PATIENT_TRIES = 6;
+
+    /// One catch-up try in so many demotes its node by a snapshot, if the members allow that.
+    private static final int TRIES_PER_DEMOTION = 4;
 
     /// The highest rate of operations, per time of an election.
     static final int MAX_WRITES_PER_ELECTION_TIME = 150;
@@ -80,7 +77,7 @@ final class CatchUpPlanner {
     private double leastWrites = 200;
 
     private TransferEvidence strongest = TransferEvidence.NONE;
-    private int learnedTries;
+    private int finishedTries;
 
     CatchUpPlanner(Space space, Swarm swarm, StateSizes sizes, EventCatalog events) {
         this.swarm = swarm;
@@ -92,10 +89,10 @@ final class CatchUpPlanner {
     /// Takes a try of the generation that is over.
     ///
     /// @param wasCatchUpTry whether [#draw] has drawn that try
-    void learn(int index, boolean wasCatchUpTry, Transfers seen) {
-        learnedTries = index + 1;
+    void learn(boolean wasCatchUpTry, Transfers seen) {
         TransferEvidence sign = TransferEvidence.of(seen);
         if (wasCatchUpTry) {
+            finishedTries++;
             double factor = sign == TransferEvidence.NONE ? 1.35 : 0.9;
             leastWrites = Math.clamp(factor * leastWrites, MIN_WRITES, MAX_WRITES);
         } else if (sign != TransferEvidence.LOG) {
@@ -113,15 +110,13 @@ final class CatchUpPlanner {
         }
     }
 
-    /// @param isStartExpensive if so, a search makes few tries, and has half as many catch-up tries until it has seen a transfer
-    boolean plans(int index, Space space, boolean isStartExpensive) {
-        int interval = INTERVAL;
-        if (strongest == TransferEvidence.NONE && learnedTries > PATIENT_TRIES * INTERVAL) {
-            interval *= 4;
-        } else if (strongest == TransferEvidence.NONE && isStartExpensive) {
-            interval *= 2;
-        }
-        return index % interval == FIRST_TRY && isPossibleIn(space);
+    boolean seemsFutile() {
+        return strongest == TransferEvidence.NONE && finishedTries >= PATIENT_TRIES;
+    }
+
+    /// Draws the kinds of event of an earlier transfer, in their order.
+    List<String> drawTransferEvents(Rng rng) {
+        return transferEvents.isEmpty() ? CatchUpStrikes.LIKELY_EVENTS : rng.oneOf(transferEvents);
     }
 
     /// Whether a search has replicas, and may choose the length of its tries and take nodes away.
@@ -135,8 +130,10 @@ final class CatchUpPlanner {
                 && CatchUpStrikes.canUse(space.faults(space.base().nodes()));
     }
 
+    /// @param number counts the catch-up tries from 0
     /// @param hadFailover whether the survey has shown that the system goes on without its leader
-    Candidate draw(Space space, int nodes, long electionNanos, boolean hadFailover, Rng rng) {
+    Candidate draw(
+            Space space, int nodes, long electionNanos, boolean hadFailover, int number, Rng rng) {
         int valueBytes = sizes.drawValueBytesOfLargeState(rng);
         long writes =
                 Math.min(
@@ -192,14 +189,14 @@ final class CatchUpPlanner {
                         && system instanceof Leadership
                         && space.faults(nodes).contains(new Kill(Target.ONE))
                         && Explorable.of(system).tolerates().getOrDefault(KillForGood.NAME, true);
-        List<String> kinds =
-                transferEvents.isEmpty() ? CatchUpStrikes.LIKELY_EVENTS : rng.oneOf(transferEvents);
+        List<String> kinds = drawTransferEvents(rng);
         if (valueBytes > 0) {
             kinds = adaptToLargeState(kinds);
         }
         CatchUpStrikes strikes =
                 new CatchUpStrikes(window, times, earlierAbsence, kinds, mayLoseNode);
-        return new Candidate(load, endNanos).continued(0, strikes.draw(), endNanos);
+        boolean mayDemote = number % TRIES_PER_DEMOTION == 1;
+        return new Candidate(load, endNanos).continued(0, strikes.draw(mayDemote), endNanos);
     }
 
     /// Predicts the events of a transfer with long values from those of another, which may have had a single small chunk. The kinds
@@ -216,8 +213,8 @@ final class CatchUpPlanner {
         return adapted.isEmpty() ? CatchUpStrikes.LIKELY_EVENTS : adapted;
     }
 
-    /// Mostly the smallest values of the settings that are about compaction.
-    private Map<String, String> drawSettings(Rng rng) {
+    /// Draws mostly the smallest values of the settings that are about compaction.
+    Map<String, String> drawSettings(Rng rng) {
         Map<String, String> settings = new TreeMap<>();
         Explorable.of(system)
                 .settings()

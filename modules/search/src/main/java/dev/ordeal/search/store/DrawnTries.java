@@ -15,13 +15,12 @@ import dev.ordeal.search.strategy.Window;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalInt;
 
 /// Draws the tries of a store whose faults come from the strategies.
 record DrawnTries(
         StrikeDraws draws, Swarm swarm, Surveys surveys, StateSizes sizes, RoundPlanner rounds) {
-    /// So many tries are brief, because a shallow bug is then cheap to find and to shrink.
+    /// Up to this index, the tries with a single round are brief, because a shallow bug is then cheap to find and to shrink.
     private static final int BRIEF_TRIES = 16;
 
     /// The faults of a brief try end after this many elections.
@@ -31,35 +30,33 @@ record DrawnTries(
     /// again. The load waits for that for at most this many elections.
     private static final int MAX_ELECTIONS_OF_RECOVERY = 8;
 
-    /// If idle threads may wake late, one try in so many still has exact timers.
-    private static final int TRIES_PER_EXACT_ONE = 12;
+    /// If idle threads may wake late, one in so many tries with a single round still has exact timers.
+    private static final int TRIES_PER_EXACT_ONE = 3;
 
     private static final long MAX_EXACT_LOAD_NANOS = 15 * SECOND;
 
-    Candidate draw(int index, Rng rng) {
+    /// @param number counts the tries with one round from 0
+    Candidate drawOneRound(int index, int number, Rng rng) {
         long electionNanos = surveys.electionNanos();
-        IdleSlack slack = surveys.slack;
-        int nodes = surveys.drawNodes(index);
-        if (rounds.plans(index - surveys.firstDrawnTry())) {
-            return slack.addDrawn(rounds.draw(nodes, drawnUnit(rng), rng), electionNanos, rng);
-        }
-        if (slack.isAllowed()
-                && (index - surveys.firstDrawnTry()) % TRIES_PER_EXACT_ONE
-                        == TRIES_PER_EXACT_ONE / 2) {
+        Candidate plan = drawFresh(surveys.drawNodes(index), rng);
+        if (surveys.slack.isAllowed() && number % TRIES_PER_EXACT_ONE == 1) {
             // Exact timers cost many times as much, so this try is very brief.
             long unitNanos = Math.min(electionNanos, MAX_EXACT_LOAD_NANOS / ELECTIONS_WITH_FAULTS);
-            return IdleSlack.addToSlowHealing(shorten(drawFresh(nodes, rng), unitNanos));
+            return IdleSlack.addToSlowHealing(shorten(plan, unitNanos));
         }
-        if (index < BRIEF_TRIES) {
-            return slack.addDrawn(
-                    shorten(drawFresh(nodes, rng), electionNanos), electionNanos, rng);
-        }
-        Optional<Candidate> mutated =
-                rng.percent(Weights.MUTATION_PERCENT)
-                        ? draws.drawMutation(electionNanos, window -> window, rng)
-                        : Optional.empty();
-        return mutated.map(slack::removeUnlessAllowed)
-                .orElseGet(() -> slack.addDrawn(drawFresh(nodes, rng), electionNanos, rng));
+        return surveys.slack.addDrawn(
+                index < BRIEF_TRIES ? shorten(plan, electionNanos) : plan, electionNanos, rng);
+    }
+
+    Candidate drawReactive(int index, Rng rng) {
+        Candidate plan = rounds.draw(draws, surveys.drawNodes(index), drawnUnit(rng), rng);
+        return surveys.slack.addDrawn(plan, surveys.electionNanos(), rng);
+    }
+
+    /// Call it only if the corpus has plans.
+    Candidate drawFollowUp(Rng rng) {
+        return surveys.slack.removeUnlessAllowed(
+                draws.drawFollowUp(surveys.electionNanos(), window -> window, rng).orElseThrow());
     }
 
     /// Ends the faults of a random plan after a few elections, and its load soon afterwards, unless the user has set `--time`.

@@ -29,12 +29,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /// The first pass of a store: every fault that is on, and a crash and a failing call at each step of each [Activity]. It adds these
-/// experiments to the [ExperimentList], decides which tries run them, and reports their results there.
-///
-/// Its tries together never make many more system calls than the others. Time would give a seed another search on each machine.
+/// experiments to the [ExperimentList], divides them among its tries, and reports their results there.
 final class FirstPass {
     /// The most that the tasks of one try may cost, in [units][PassPlans]. A longer try would save little, and be slow to shrink.
     private static final int MAX_UNITS_OF_TRY = 80;
@@ -72,9 +70,14 @@ final class FirstPass {
     /// The surveys whose steps are not listed yet.
     private final Map<Activity, PassTask.Survey> surveys = new EnumMap<>(Activity.class);
 
-    private final Map<Integer, List<PassTask>> tasksByTry = new HashMap<>();
-    private final Work ownWork = new Work();
-    private final Work otherWork = new Work();
+    /// For the experiments that have shared a try with a known bug, the most tasks that their next try may have.
+    private final Map<PassTask, Integer> maxTasksOfTry = new HashMap<>();
+
+    /// The experiments and surveys that the current generation has not given to a try yet.
+    private List<Ranked> queue = new ArrayList<>();
+
+    private List<PassTask> waitingSurveys = new ArrayList<>();
+    private boolean hasTriedKinds;
 
     /// It changes only between generations, so that the plan of a try can be made again.
     private PassPlans plans;
@@ -83,12 +86,6 @@ final class FirstPass {
 
     /// Whether a try of this generation has had several rounds that began too late.
     private boolean recoversSlowly;
-
-    /// The estimated [units][PassPlans] of some finished tries, and the system calls that they have made.
-    private static final class Work {
-        double units;
-        long syscalls;
-    }
 
     /// Lists the experiments with faults. Those at steps follow their surveys.
     FirstPass(Space space, PassPlans plans, ExperimentList list) {
@@ -173,42 +170,19 @@ final class FirstPass {
         return hasTime;
     }
 
-    /// Takes those tries of a generation that its share of the work allows, and returns their indexes.
-    ///
-    /// @param isFree whether a try has no other purpose
-    List<Integer> assign(int first, int end, IntPredicate isFree) {
+    /// Queues what is pending. Call it before a generation takes tasks.
+    void beginGeneration() {
         if (recoversSlowly) {
             plans = plans.withDoubledRecovery();
             doublings++;
             recoversSlowly = false;
         }
-        List<Ranked> queue = listPending();
-        List<PassTask> waitingSurveys = new ArrayList<>(surveys.values());
-        double weight = measureWeightOfUnits();
-        double ownUnits = ownWork.units;
-        // The survey of the failover came before this pass.
-        double otherUnits = otherWork.units + PassPlans.UNITS_OF_DRAWN_TRY;
-        List<Integer> taken = new ArrayList<>();
-        List<PassTask> next = takeTasksOfTry(queue, waitingSurveys);
-        for (int index = first; index < end && !next.isEmpty(); index++) {
-            double units = plans.estimateUnitsOfTry(next);
-            if (isFree.test(index) && weight * (ownUnits + units) <= otherUnits) {
-                tasksByTry.put(index, next);
-                taken.add(index);
-                ownUnits += units;
-                next = takeTasksOfTry(queue, waitingSurveys);
-            } else {
-                otherUnits += PassPlans.UNITS_OF_DRAWN_TRY;
-            }
-        }
-        return taken;
+        queue = listPending();
+        waitingSurveys = new ArrayList<>(surveys.values());
     }
 
-    /// Returns how many times as many system calls a unit has taken in this pass as in the other tries; 1 until both are known.
-    private double measureWeightOfUnits() {
-        return ownWork.syscalls == 0 || otherWork.syscalls == 0
-                ? 1
-                : (ownWork.syscalls / ownWork.units) / (otherWork.syscalls / otherWork.units);
+    boolean hasTasks() {
+        return !queue.isEmpty() || !waitingSurveys.isEmpty();
     }
 
     /// Lists the pending experiments in their order. After the user's own faults come those that earlier searches have left untested for
@@ -232,14 +206,10 @@ final class FirstPass {
         return list.get(experiment.task.purpose());
     }
 
-    /// Removes the tasks of the next try from these lists. The user's own faults get tries of their own, and so do the surveys, which
+    /// Takes the tasks of the next try from the queue. The user's own faults get tries of their own, and so do the surveys, which
     /// follow the first try with other faults.
-    private List<PassTask> takeTasksOfTry(List<Ranked> queue, List<PassTask> waitingSurveys) {
+    List<PassTask> takeTasks() {
         Rank head = queue.isEmpty() ? Rank.STEP : queue.getFirst().rank;
-        boolean hasTriedKinds =
-                tasksByTry.values().stream()
-                        .flatMap(List::stream)
-                        .anyMatch(task -> task instanceof PassTask.WithFault it && !it.isOwn());
         if (head != Rank.OWN_FAULT
                 && !waitingSurveys.isEmpty()
                 && (head == Rank.STEP || hasTriedKinds)) {
@@ -254,18 +224,24 @@ final class FirstPass {
                                 .map(Ranked::task)
                                 .toList());
         queue.removeIf(it -> taken.contains(it.task));
+        hasTriedKinds |=
+                taken.stream()
+                        .anyMatch(task -> task instanceof PassTask.WithFault it && !it.isOwn());
         return taken;
     }
 
     /// Selects as many of the first tasks as one try has room for.
     private List<PassTask> selectAffordable(List<PassTask> tasks) {
         double units = 0;
+        int maxTasks = tasks.size();
         for (int count = 0; count < tasks.size(); count++) {
+            maxTasks = Math.min(maxTasks, maxTasksOfTry.getOrDefault(tasks.get(count), maxTasks));
             units += plans.estimateUnits(tasks.get(count));
             boolean needsOwnTry = tasks.getFirst().needsOwnTry() || tasks.get(count).needsOwnTry();
             if (count > 0
                     && (needsOwnTry
                             || units > MAX_UNITS_OF_TRY
+                            || count >= maxTasks
                             || !plans.hasTimeFor(tasks.subList(0, count + 1)))) {
                 return List.copyOf(tasks.subList(0, count));
             }
@@ -273,24 +249,18 @@ final class FirstPass {
         return List.copyOf(tasks);
     }
 
-    /// Plans a try that it has [taken][#assign].
-    Candidate plan(int index, Rng rng) {
-        return plans.plan(Objects.requireNonNull(tasksByTry.get(index)), rng);
+    Candidate plan(List<PassTask> tasks, Rng rng) {
+        return plans.plan(tasks, rng);
     }
 
-    /// Takes the result of any try of the search.
-    void learn(int index, Observation seen, long syscalls) {
-        List<PassTask> tasks = tasksByTry.get(index);
+    /// Takes the result of a try with these tasks.
+    ///
+    /// @param hasKnownBug whether it is violated only by bugs that were known. They may hide what its experiments would have shown
+    void learn(List<PassTask> tasks, Observation seen, boolean hasKnownBug) {
         RoundResults results = seen.measurements().store().rounds();
-        // A resumed search of an earlier release has run another plan at this index.
-        if (tasks == null || results == null) {
-            otherWork.units += PassPlans.UNITS_OF_DRAWN_TRY;
-            otherWork.syscalls += syscalls;
-            passCountedFaults(seen);
+        if (results == null) {
             return;
         }
-        ownWork.units += plans.estimateUnitsOfTry(tasks);
-        ownWork.syscalls += syscalls;
         boolean isViolated = seen.result() == ExitCode.VIOLATED;
         boolean needsLongerPauses = results.late().size() > 1 && doublings < MAX_DOUBLINGS;
         recoversSlowly |= needsLongerPauses;
@@ -300,6 +270,10 @@ final class FirstPass {
             }
             if (task instanceof PassTask.Survey survey) {
                 learnSurvey(survey, results, seen);
+            } else if (hasKnownBug && tasks.size() > 1) {
+                // It stays pending. Halving the try parts it from the experiment that shows the
+                // bug.
+                maxTasksOfTry.put(task, tasks.size() / 2);
             } else if (!isViolated && seen.result() != ExitCode.VALID) {
                 list.countMiss(task.purpose(), task.purpose() + ", whose tries got no verdict");
             } else if (results.struck().contains(task.purpose())) {
@@ -310,10 +284,31 @@ final class FirstPass {
         }
     }
 
-    /// Counts the experiments that took effect in a violated try from which the search learns nothing else. The others stay pending.
-    void countViolation(int index, Observation seen) {
+    /// Takes over what a try of an earlier release has done. Its rounds name their tasks, but not the load of a survey, so the later
+    /// experiments get the larger one.
+    void learnUnknown(Observation seen) {
         RoundResults results = seen.measurements().store().rounds();
-        for (PassTask task : tasksByTry.getOrDefault(index, List.of())) {
+        if (results == null) {
+            passCountedFaults(seen);
+            return;
+        }
+        Stream<PassTask> surveyed =
+                surveys.keySet().stream()
+                        .filter(activity ->
+                                results.steps().stream()
+                                        .anyMatch(step -> step.activity() == activity))
+                        .map(activity -> new PassTask.Survey(activity, MAX_OPERATIONS));
+        Stream<PassTask> struck =
+                experiments.stream()
+                        .map(Ranked::task)
+                        .filter(task -> results.struck().contains(task.purpose()));
+        learn(Stream.concat(surveyed, struck).toList(), seen, /* hasKnownBug= */ false);
+    }
+
+    /// Counts the experiments that took effect in a violated try from which the search learns nothing else. The others stay pending.
+    void countViolation(List<PassTask> tasks, Observation seen) {
+        RoundResults results = seen.measurements().store().rounds();
+        for (PassTask task : tasks) {
             if (results != null && results.struck().contains(task.purpose())) {
                 list.countRun(task.purpose(), /* isViolated= */ true);
             }
@@ -321,7 +316,7 @@ final class FirstPass {
     }
 
     /// Passes the built-in faults that a valid try with drawn faults has tested. The user's own still get their try with an exam.
-    private void passCountedFaults(Observation seen) {
+    void passCountedFaults(Observation seen) {
         List<String> counted = seen.measurements().counted();
         if (seen.result() != ExitCode.VALID || counted == null) {
             return;

@@ -28,11 +28,6 @@ import java.util.Set;
 ///
 /// If the members can change, such a try ends with the [MemberTrials].
 record MajorityTries(Swarm swarm) {
-    /// One try in so many is of this kind.
-    private static final int INTERVAL = 16;
-
-    private static final int FIRST_TRY = 11;
-
     private static final int ABSENCES = 5;
     private static final int PRELUDE_PERCENT = 40;
     private static final int RATE = 20;
@@ -43,11 +38,6 @@ record MajorityTries(Swarm swarm) {
 
     private static final Set<String> SINGLE_NODES = Set.of("one", "leader", "follower");
     private static final Set<String> REMOVALS = Set.of("remove-one", "remove-leader");
-
-    /// Whether this try is of this kind.
-    boolean plans(int index, Space space, Surveys surveys) {
-        return index % INTERVAL == FIRST_TRY && isPossibleIn(space, surveys);
-    }
 
     /// Whether a search has a simulation in which it may choose how long loads and faults last, and a system that can spare a node.
     boolean isPossibleIn(Space space, Surveys surveys) {

@@ -32,12 +32,6 @@ import java.util.TreeMap;
 ///
 /// Costs are counted in *units*: a unit is the time of an election, or 15 operations.
 record PassPlans(Space space, Swarm swarm, PassRounds rounds) {
-    /// About what a try with drawn faults costs.
-    static final int UNITS_OF_DRAWN_TRY = 40;
-
-    /// The start of the nodes, the first load, healing and the final reads.
-    private static final int UNITS_OF_EMPTY_TRY = 12;
-
     private static final int OPERATIONS_PER_UNIT = 15;
     private static final int KEYS_OF_ROUND = 4;
 
@@ -53,13 +47,6 @@ record PassPlans(Space space, Swarm swarm, PassRounds rounds) {
 
     double estimateUnits(PassTask task) {
         return estimateUnits(sketch(task));
-    }
-
-    double estimateUnitsOfTry(List<PassTask> tasks) {
-        return UNITS_OF_EMPTY_TRY
-                + arrange(tasks, rounds.nodes(), Rng.of(0, 0)).stream()
-                        .mapToDouble(this::estimateUnits)
-                        .sum();
     }
 
     private double estimateUnits(Round round) {

@@ -3,17 +3,22 @@ package dev.ordeal.search.store;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Chore;
+import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Takeover;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.coverage.Candidate;
 import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.planning.StartCost;
+import dev.ordeal.search.planning.StrikeDraws;
 import dev.ordeal.search.planning.Swarm;
 import dev.ordeal.search.strategy.Bursts;
-import dev.ordeal.search.strategy.EventCatalog;
+import dev.ordeal.search.strategy.CatchUpStrikes;
 import dev.ordeal.search.strategy.FaultStrategy;
+import dev.ordeal.search.strategy.MemberChanges;
 import dev.ordeal.search.strategy.QuickSuccession;
+import dev.ordeal.search.strategy.Reactions;
 import dev.ordeal.search.strategy.RestartBudget;
 import dev.ordeal.search.strategy.Weights;
 import dev.ordeal.search.strategy.Window;
@@ -21,17 +26,16 @@ import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.RunSpec;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Draws tries with several rounds of faults, for replicated systems whose start is expensive. Most tries have rounds, and a few of those
-/// restart no node. Every sixth stays short, because short tries vary the settings, and test first starts and empty logs.
+/// Draws the reactive tries: several rounds of dense faults in one life of the cluster, with [Reactions] to rare events in each. The more
+/// the start of the nodes costs, the more rounds share it.
 final class RoundPlanner {
-    /// So many tries with drawn faults come first, and are brief.
-    private static final int FIRST_TRY = 2;
-
-    private static final int TRIES_PER_SHORT_ONE = 6;
+    /// The most rounds if the start is cheap. A longer try would be slow to repeat and to shrink.
+    private static final int MAX_CHEAP_ROUNDS = 5;
 
     private static final int MAX_ROUNDS = 15;
 
@@ -41,15 +45,14 @@ final class RoundPlanner {
     /// A try begins no further round after about this many system calls. The limit is low because every violated try is run again.
     private static final long MAX_SYSCALLS_OF_LOAD = 300_000;
 
-    /// Of planned restarts, of which many wait for an event that never comes.
+    /// The most restarts that a try plans for each node. It is high because many triggers never fire.
     private static final int RESTARTS_PER_NODE = 10;
 
     /// The most reads with which a round checks the keys of the round before.
     private static final int MAX_READS_OF_EARLIER_KEYS = 12;
 
-    private final Space space;
     private final Swarm swarm;
-    private final EventCatalog events;
+    private final CatchUpPlanner catchUp;
 
     /// That of the survey; null if the start is cheap.
     private @Nullable StartCost start;
@@ -57,10 +60,15 @@ final class RoundPlanner {
     /// The calls in a virtual second of each try so far, in ascending order.
     private final List<Long> callRates = new ArrayList<>();
 
-    RoundPlanner(Space space, Swarm swarm, EventCatalog events) {
-        this.space = space;
+    RoundPlanner(Swarm swarm, CatchUpPlanner catchUp) {
         this.swarm = swarm;
-        this.events = events;
+        this.catchUp = catchUp;
+    }
+
+    /// Whether a search has a simulation, and a load that it may shape. The price of test commands is in the commands.
+    static boolean isPossibleIn(Space space) {
+        return space.base().cluster().isVirtual()
+                && space.base().workload().own().map(OwnLoad::pace).isEmpty();
     }
 
     void learnSurvey(StartCost cost) {
@@ -88,17 +96,8 @@ final class RoundPlanner {
         return calls * Window.SECOND / Math.max(1, callRates.get((callRates.size() - 1) / 2));
     }
 
-    /// @param index counted from the first try with drawn faults
-    boolean plans(int index) {
-        return isStartExpensive()
-                && index >= FIRST_TRY
-                && index % TRIES_PER_SHORT_ONE != 0
-                && !space.fixed().contains(Space.Part.TIME)
-                // The price of test commands is in the commands.
-                && space.base().workload().own().map(OwnLoad::pace).isEmpty();
-    }
-
-    Candidate draw(int nodes, long electionNanos, Rng rng) {
+    Candidate draw(StrikeDraws draws, int nodes, long electionNanos, Rng rng) {
+        Space space = draws.space();
         boolean hasOtherFaults =
                 space.faults(nodes).stream()
                         .anyMatch(fault ->
@@ -107,20 +106,38 @@ final class RoundPlanner {
                 rng.percent(Weights.ROUNDS_WITH_RESTARTS_PERCENT) || nodes == 1 || !hasOtherFaults;
         RestartBudget budget = new RestartBudget(restarts ? RESTARTS_PER_NODE * nodes : 0);
         long recoveryNanos = Window.SECOND + 2 * electionNanos;
+        long maxRounds =
+                space.either(
+                        Space.Part.TIME,
+                        1L,
+                        isStartExpensive() ? MAX_ROUNDS : rng.between(2, MAX_CHEAP_ROUNDS));
+        long maxLoadNanos = isStartExpensive() ? computeMaxLoadNanos() : Long.MAX_VALUE;
+        boolean mayCatchUp =
+                nodes >= 3 && CatchUpPlanner.isPossibleIn(space) && !catchUp.seemsFutile();
         List<Candidate> rounds = new ArrayList<>();
         List<Window> windows = new ArrayList<>();
         List<Strike> strikes = new ArrayList<>();
-        long maxLoadNanos = computeMaxLoadNanos();
         long fromNanos = 0;
         do {
-            Candidate round = swarm.drawRound(nodes, electionNanos, rng);
-            rounds.add(round);
-            Window window = budget.narrow(window(rounds, fromNanos, electionNanos, rng));
+            boolean isBusy = mayCatchUp && rng.percent(Weights.CATCH_UP_ROUNDS_PERCENT);
+            rounds.add(
+                    isBusy
+                            ? swarm.drawBusyRound(nodes, electionNanos, rng)
+                            : swarm.drawRound(nodes, electionNanos, rng));
+            Window window = budget.narrow(window(draws, rounds, fromNanos, electionNanos, rng));
             windows.add(window);
-            strikes.addAll(budget.spend(within(window, drawStrikes(window)), nodes));
+            boolean hasTransfer = isBusy && CatchUpStrikes.canUse(window.spec().faults());
+            strikes.addAll(
+                    budget.spend(
+                            within(
+                                    window,
+                                    hasTransfer ? drawTransfer(window) : drawDenseFaults(window)),
+                            nodes));
+            // Most reactions never come, so they are not paid from the budget.
+            strikes.addAll(within(window, new Reactions(window).draw(draws.corpus())));
             fromNanos = window.toNanos() + recoveryNanos;
-        } while (rounds.size() < MAX_ROUNDS && fromNanos < maxLoadNanos);
-        Candidate load = swarm.joined(rounds, recoveryNanos, rng);
+        } while (rounds.size() < maxRounds && fromNanos < maxLoadNanos);
+        Candidate load = swarm.joined(rounds, recoveryNanos, catchUp.drawSettings(rng), rng);
         List<Arrival> arrivals = new ArrayList<>();
         List<Arrival> own = List.of();
         for (Window window : windows) {
@@ -137,6 +154,8 @@ final class RoundPlanner {
                             : own);
         }
         arrivals.addAll(arrivals(load, load.endNanos(), Long.MAX_VALUE)); // For new tails.
+        // A burst at the very beginning of a round may overtake the last reads of the pause.
+        arrivals.sort(Comparator.comparingLong(Arrival::atNanos));
         return new Candidate(load.whole().withArrivals(arrivals), load.endNanos())
                 .continued(0, strikes, load.endNanos());
     }
@@ -169,7 +188,21 @@ final class RoundPlanner {
         return arrivals;
     }
 
-    private static List<Strike> drawStrikes(Window window) {
+    /// Keeps a node away for the first part of a busy round, and strikes while it catches up.
+    private List<Strike> drawTransfer(Window window) {
+        long nanos = window.toNanos() - window.fromNanos();
+        Takeover times =
+                new Takeover(window.rng().between(nanos / 3, nanos / 2), nanos, nanos, nanos);
+        return new CatchUpStrikes(
+                        window,
+                        times,
+                        /* earlierAbsence= */ 0,
+                        catchUp.drawTransferEvents(window.rng()),
+                        /* mayLoseNode= */ false)
+                .drawTransfer();
+    }
+
+    private static List<Strike> drawDenseFaults(Window window) {
         // A restart costs about the same in all such systems, but the time of a strike costs more
         // the slower their elections are.
         int crashPercent =
@@ -181,7 +214,15 @@ final class RoundPlanner {
         boolean isQuick =
                 strategy.weight(window) > 0 && window.rng().percent(Weights.QUICK_ROUNDS_PERCENT);
         List<Strike> quick = isQuick ? strategy.strikes(window) : List.of();
-        return quick.isEmpty() ? FaultStrategy.drawSome(window) : quick;
+        List<Strike> strikes =
+                new ArrayList<>(quick.isEmpty() ? FaultStrategy.drawSome(window) : quick);
+        FaultStrategy changes = new MemberChanges();
+        if (changes.weight(window) > 0
+                && strikes.stream().noneMatch(strike -> strike.fault() instanceof Membership)
+                && window.rng().percent(Weights.ROUND_MEMBER_CHANGES_PERCENT)) {
+            strikes.addAll(changes.strikes(window));
+        }
+        return strikes;
     }
 
     private static List<Arrival> arrivals(Candidate load, long fromNanos, long toNanos) {
@@ -191,20 +232,25 @@ final class RoundPlanner {
     }
 
     /// The window of the last of these rounds. Whether cuts reset connections is decided by the first.
-    private Window window(List<Candidate> rounds, long fromNanos, long electionNanos, Rng rng) {
+    private static Window window(
+            StrikeDraws draws,
+            List<Candidate> rounds,
+            long fromNanos,
+            long electionNanos,
+            Rng rng) {
         Candidate round = rounds.getLast();
         Timing speeds = Objects.requireNonNull(round.whole().timing());
         Timing timing =
                 Objects.requireNonNull(rounds.getFirst().whole().timing())
                         .withSpeeds(speeds.latencyNanos(), speeds.syncNanos());
         return new Window(
-                round.whole().spec().with(space.faults(round.whole().spec().nodes())),
+                round.whole().spec().with(draws.space().faults(round.whole().spec().nodes())),
                 fromNanos,
                 fromNanos + round.endNanos(),
                 electionNanos,
                 timing,
-                space.pace(),
-                events,
+                draws.space().pace(),
+                draws.events(),
                 rng);
     }
 

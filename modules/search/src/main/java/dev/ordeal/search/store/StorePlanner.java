@@ -10,7 +10,6 @@ import dev.ordeal.search.coverage.Candidate;
 import dev.ordeal.search.coverage.Transfers;
 import dev.ordeal.search.experiment.ExperimentList;
 import dev.ordeal.search.planning.BoundsTally;
-import dev.ordeal.search.planning.GenerationSize;
 import dev.ordeal.search.planning.Observation;
 import dev.ordeal.search.planning.SearchBounds;
 import dev.ordeal.search.planning.Space;
@@ -24,9 +23,11 @@ import dev.ordeal.search.triage.FaultClass;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Gives each try of a store its [TryKind], and passes on what the tries have shown. A search around a plan also has this planner,
@@ -34,6 +35,9 @@ import org.jspecify.annotations.Nullable;
 public final class StorePlanner implements TryPlanner {
     /// The number of tries with drawn faults that have only the usual number of nodes.
     private static final int TRIES_OF_USUAL_SIZE = 8;
+
+    /// A generation has half as many tries as came before it, so that a short search soon reacts to what it has seen, but at least these.
+    private static final int MIN_GENERATION = 4;
 
     private final ExperimentList experiments;
     private final Swarm swarm;
@@ -44,10 +48,14 @@ public final class StorePlanner implements TryPlanner {
     private final CatchUpPlanner catchUp;
     private final ProbedTries probed;
     private final MajorityTries majorities;
-    private final GenerationSize generationSize = new GenerationSize();
+    private final WorkShares shares = new WorkShares();
+    private final List<TryGroup> leftOut =
+            TryGroup.parse(System.getProperty(TryGroup.LEFT_OUT_PROPERTY, ""));
 
     /// By the index of their tries.
     private final List<TryKind> kinds = new ArrayList<>();
+
+    private final Set<Integer> triesWithKnownBugs = new HashSet<>();
 
     /// Null until the surveys have measured a failover, and if the search has none.
     private @Nullable FirstPass firstPass;
@@ -67,9 +75,9 @@ public final class StorePlanner implements TryPlanner {
         swarm = new Swarm(space);
         surveyPlans = new SurveyPlans(space, swarm);
         surveys = new Surveys(space, surveyPlans, draws.events());
-        rounds = new RoundPlanner(space, swarm, draws.events());
         sizes = new StateSizes(space, swarm);
         catchUp = new CatchUpPlanner(space, swarm, sizes, draws.events());
+        rounds = new RoundPlanner(swarm, catchUp);
         probed = new ProbedTries(swarm);
         majorities = new MajorityTries(swarm);
         for (StoreSurvey.Finished survey : kept) {
@@ -83,29 +91,37 @@ public final class StorePlanner implements TryPlanner {
     public int assignGeneration(int first) {
         Optional<StoreSurvey> required = surveys.takeRequired(first);
         if (required.isPresent()) {
-            kinds.add(new TryKind.Survey(required.get()));
+            assign(new TryKind.Survey(required.get()));
             return kinds.size();
         }
-        // A try that is expensive to start gains more from faults than from another size.
-        int searched = (rounds.isStartExpensive() ? 3 : 1) * TRIES_OF_USUAL_SIZE;
-        if (space.around() == null && first >= surveys.firstDrawnTry() + searched) {
+        if (space.around() == null && first >= surveys.firstDrawnTry() + TRIES_OF_USUAL_SIZE) {
             surveys.allowOtherNodeCounts();
         }
-        int wantedEnd = first + generationSize.tries();
-        do {
-            kinds.add(selectKind(kinds.size(), first));
-        } while (kinds.size() < wantedEnd && !(kinds.getLast() instanceof TryKind.Survey));
-        if (kinds.size() == wantedEnd) {
-            generationSize.grow();
+        if (firstPass == null
+                && FirstPass.isPossibleIn(space)
+                && !leftOut.contains(TryGroup.FIRST_PASS)) {
+            firstPass = beginFirstPass();
         }
-        assignFirstPass(first);
+        if (firstPass != null) {
+            firstPass.beginGeneration();
+        }
+        int end = first + Math.clamp(first / 2, MIN_GENERATION, MAX_GENERATION);
+        boolean hasMajority = majorities.isPossibleIn(space, surveys);
+        do {
+            assign(selectKind(kinds.size(), first, hasMajority));
+        } while (kinds.size() < end && !(kinds.getLast() instanceof TryKind.Survey));
         return kinds.size();
     }
 
-    /// Selects the first kind that claims a try.
+    private void assign(TryKind kind) {
+        kinds.add(kind);
+        shares.assign(TryGroup.of(kind));
+    }
+
+    /// Selects the kind of a try: one that is due, or else one of the group that is furthest behind its share.
     ///
     /// @param first the first try of its generation
-    private TryKind selectKind(int index, int first) {
+    private TryKind selectKind(int index, int first, boolean hasMajority) {
         if (space.around() != null) {
             return new TryKind.Variant();
         }
@@ -113,30 +129,50 @@ public final class StorePlanner implements TryPlanner {
         if (trial.isPresent()) {
             return new TryKind.SizeTrial(trial.get());
         }
-        if (probed.takeTurn(first, space, surveys.firstNodeCount())) {
+        if (!leftOut.contains(TryGroup.PROBES)
+                && probed.takeTurn(first, space, surveys.firstNodeCount())) {
             return new TryKind.Probed();
         }
-        if (catchUp.plans(index, space, rounds.isStartExpensive())) {
-            return new TryKind.CatchUp();
-        }
-        if (majorities.plans(index, space, surveys)) {
-            return new TryKind.Majority();
-        }
-        return surveys.findSurveyOfNodeCount(index)
-                .<TryKind>map(TryKind.Survey::new)
-                .orElseGet(TryKind.Drawn::new);
+        TryGroup group =
+                shares.select(each -> leftOut.contains(each) ? 0 : weigh(each, hasMajority));
+        int number = shares.countAssigned(group);
+        return switch (group) {
+            case SURVEYS, PROBES, DRAWN -> surveyNodesOr(new TryKind.Drawn(number), index);
+            case REACTIVE -> surveyNodesOr(new TryKind.Reactive(), index);
+            case FOLLOW_UPS -> new TryKind.FollowUp();
+            case FIRST_PASS ->
+                    new TryKind.Experiments(Objects.requireNonNull(firstPass).takeTasks());
+            case CATCH_UP -> new TryKind.CatchUp(number);
+            case MAJORITY -> new TryKind.Majority();
+        };
     }
 
-    /// Gives the first pass its share of those tries that would have drawn faults.
-    private void assignFirstPass(int first) {
-        if (firstPass == null && FirstPass.isPossibleIn(space)) {
-            firstPass = beginFirstPass();
+    /// Returns the share of the work that a group should have; 0 if it cannot have the next try.
+    private double weigh(TryGroup group, boolean hasMajority) {
+        boolean isPossible =
+                switch (group) {
+                    case SURVEYS, PROBES -> false;
+                    case DRAWN -> true;
+                    case REACTIVE -> RoundPlanner.isPossibleIn(space);
+                    case FOLLOW_UPS -> draws.corpus().hasPlans();
+                    case FIRST_PASS ->
+                            firstPass != null
+                                    && firstPass.hasTasks()
+                                    && shares.staysWithinThird(group);
+                    case CATCH_UP -> CatchUpPlanner.isPossibleIn(space);
+                    case MAJORITY -> hasMajority;
+                };
+        if (!isPossible) {
+            return 0;
         }
-        if (firstPass != null) {
-            firstPass
-                    .assign(first, kinds.size(), index -> kindOf(index) instanceof TryKind.Drawn)
-                    .forEach(index -> kinds.set(index, new TryKind.Experiments()));
-        }
+        return group == TryGroup.CATCH_UP && catchUp.seemsFutile()
+                ? group.percent / 4.0
+                : group.percent;
+    }
+
+    /// Makes a try the survey of the number of nodes that it draws, if that is new.
+    private TryKind surveyNodesOr(TryKind kind, int index) {
+        return surveys.findSurveyOfNodeCount(index).<TryKind>map(TryKind.Survey::new).orElse(kind);
     }
 
     private FirstPass beginFirstPass() {
@@ -167,7 +203,8 @@ public final class StorePlanner implements TryPlanner {
                         .addTo(plan, drawn.whole().exam(), Rng.of(~space.base().seed(), ~index));
     }
 
-    private Candidate draw(int index) {
+    @Override
+    public Candidate draw(int index) {
         Rng rng = Rng.of(space.base().seed(), index);
         long electionNanos = surveys.electionNanos();
         int nodes = surveys.firstNodeCount();
@@ -187,27 +224,32 @@ public final class StorePlanner implements TryPlanner {
                                 ? finding
                                 : drawnTries.drawVariant(finding, rng);
                     }
-                    case TryKind.Experiments _ ->
+                    case TryKind.Experiments(var tasks) ->
                             slack.addIfAllowed(
-                                    Objects.requireNonNull(firstPass).plan(index, rng),
+                                    Objects.requireNonNull(firstPass).plan(tasks, rng),
                                     electionNanos);
-                    case TryKind.CatchUp _ -> slack.addDrawn(drawCatchUp(rng), electionNanos, rng);
+                    case TryKind.CatchUp(int number) ->
+                            slack.addDrawn(drawCatchUp(number, rng), electionNanos, rng);
                     case TryKind.Majority _ ->
                             slack.addIfAllowed(
                                     majorities.draw(space, nodes, electionNanos, rng),
                                     electionNanos);
-                    case TryKind.Drawn _ -> drawnTries.draw(index, rng);
+                    case TryKind.Drawn(int number) -> drawnTries.drawOneRound(index, number, rng);
+                    case TryKind.Reactive _ -> drawnTries.drawReactive(index, rng);
+                    case TryKind.FollowUp _ -> drawnTries.drawFollowUp(rng);
+                    case TryKind.Unknown _ -> surveyPlans.planShortLoad(nodes);
                 };
         return leavesOutRestarts ? removeRestarts(drawn) : drawn;
     }
 
-    private Candidate drawCatchUp(Rng rng) {
+    private Candidate drawCatchUp(int number, Rng rng) {
         int nodes = surveys.drawWorkingNodes(rng);
         return catchUp.draw(
                 space,
                 nodes < 3 ? surveys.firstNodeCount() : nodes,
                 surveys.electionNanos(),
                 surveys.hadFailover(),
+                number,
                 rng);
     }
 
@@ -220,14 +262,30 @@ public final class StorePlanner implements TryPlanner {
         return new Candidate(drawn.whole().withStrikes(others), drawn.endNanos());
     }
 
+    /// The strikes of probes, and those that last until a failover, do not come at their planned times. Their rare events still get
+    /// reactions, and the next try that shows one is kept for it.
     @Override
-    public Optional<Candidate> findPlanForCorpus(int index) {
+    public boolean canContinue(int index) {
         return switch (kindOf(index)) {
-            case TryKind.Survey _, TryKind.Probed _, TryKind.Majority _, TryKind.Experiments _ ->
-                    Optional.empty();
-            case TryKind.SizeTrial _, TryKind.Variant _, TryKind.CatchUp _, TryKind.Drawn _ ->
-                    Optional.of(draw(index));
+            case TryKind.Survey _, TryKind.Probed _, TryKind.Majority _, TryKind.Unknown _ -> false;
+            case TryKind.SizeTrial _,
+                    TryKind.Variant _,
+                    TryKind.Drawn _,
+                    TryKind.Reactive _,
+                    TryKind.FollowUp _,
+                    TryKind.Experiments _,
+                    TryKind.CatchUp _ ->
+                    true;
         };
+    }
+
+    /// The first surveys and the trials of sizes have had the same places in all releases.
+    @Override
+    public boolean insertUnknownTry(int index) {
+        if (index >= surveys.firstDrawnTry() && !testsDataSize(index)) {
+            kinds.set(index, new TryKind.Unknown());
+        }
+        return false;
     }
 
     @Override
@@ -243,22 +301,35 @@ public final class StorePlanner implements TryPlanner {
                 .withRules(space.rulesOfTries());
     }
 
-    /// The tries of the first pass are too long to mutate. Their pairs of events are left for a shorter try to find, which the corpus
-    /// then keeps.
     @Override
     public Observation trim(int index, Observation seen) {
-        return kindOf(index) instanceof TryKind.Experiments ? seen.withoutPairs() : seen;
+        return seen.with(surveys.selectMask(seen).apply(seen.behaviours()));
     }
 
     @Override
     public void count(int index, Observation seen, long syscalls) {
+        TryKind kind = kindOf(index);
+        shares.count(
+                TryGroup.of(kind),
+                syscalls + findStartCost(seen).map(StartCost::inCallsOfLoad).orElse(0L));
         probed.learn(seen);
-        if (kindOf(index) instanceof TryKind.SizeTrial(var trial)) {
+        if (kind instanceof TryKind.SizeTrial(var trial)) {
             sizes.count(trial, seen);
         }
-        if (firstPass != null) {
-            firstPass.learn(index, seen, syscalls);
+        if (firstPass == null) {
+            return;
         }
+        switch (kind) {
+            case TryKind.Experiments(var tasks) ->
+                    firstPass.learn(tasks, seen, triesWithKnownBugs.contains(index));
+            case TryKind.Unknown _ -> firstPass.learnUnknown(seen);
+            default -> firstPass.passCountedFaults(seen);
+        }
+    }
+
+    @Override
+    public void noteKnownBug(int index) {
+        triesWithKnownBugs.add(index);
     }
 
     @Override
@@ -268,19 +339,19 @@ public final class StorePlanner implements TryPlanner {
 
     @Override
     public void countViolation(int index, Observation seen) {
-        if (firstPass != null) {
-            firstPass.countViolation(index, seen);
+        if (firstPass != null
+                && kindOf(index) instanceof TryKind.Experiments(var tasks)
+                && !triesWithKnownBugs.contains(index)) {
+            firstPass.countViolation(tasks, seen);
         }
     }
 
     @Override
     public void learn(int index, Observation seen) {
         TryKind kind = kindOf(index);
-        catchUp.learn(
-                index,
-                kind instanceof TryKind.CatchUp,
-                Objects.requireNonNullElse(
-                        seen.measurements().store().transfers(), Transfers.NONE));
+        Transfers transfers =
+                Objects.requireNonNullElse(seen.measurements().store().transfers(), Transfers.NONE);
+        catchUp.learn(kind instanceof TryKind.CatchUp, transfers.masked(surveys.selectMask(seen)));
         if (kind instanceof TryKind.Survey(var survey)) {
             learnSurvey(new StoreSurvey.Finished(survey, seen));
         } else {
@@ -329,7 +400,7 @@ public final class StorePlanner implements TryPlanner {
         leavesOutRestarts = true;
         space = space.withoutRestarts();
         draws = draws.in(space);
-        kinds.replaceAll(kind -> hasFaultsFor(kind) ? kind : new TryKind.Drawn());
+        kinds.replaceAll(kind -> hasFaultsFor(kind) ? kind : new TryKind.Drawn(0));
         return true;
     }
 

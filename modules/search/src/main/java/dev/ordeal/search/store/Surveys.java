@@ -6,6 +6,7 @@ import dev.ordeal.search.Rng;
 import dev.ordeal.search.coverage.Candidate;
 import dev.ordeal.search.coverage.Feature;
 import dev.ordeal.search.coverage.Features;
+import dev.ordeal.search.coverage.HeaderMask;
 import dev.ordeal.search.planning.Observation;
 import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.planning.StoreSurvey;
@@ -39,6 +40,7 @@ final class Surveys {
     private final List<Integer> working = new ArrayList<>();
     private final List<Finished> finished = new ArrayList<>();
     private long electionNanos = Window.SECOND;
+    private HeaderMask mask = HeaderMask.NONE;
     private boolean hadFailover;
     private boolean hadElection;
     private int firstDrawnTry;
@@ -158,6 +160,7 @@ final class Surveys {
             electionNanos = Math.max(electionNanos, untilNewLeaderNanos);
         }
         seen.surveyFacts().ifPresent(slack::learnThreads);
+        mask = findMask(seen);
         List<Long> strikeNanos = seen.surveyFacts().map(SurveyFacts::strikeNanos).orElse(List.of());
         seen.behaviours()
                 .forEach((feature, nanos) -> {
@@ -172,6 +175,15 @@ final class Surveys {
                         events.addOfFailover(feature.subject());
                     }
                 });
+    }
+
+    private static HeaderMask findMask(Observation seen) {
+        return seen.surveyFacts().map(SurveyFacts::mask).orElse(HeaderMask.NONE);
+    }
+
+    /// Returns the mask for the messages of a try: that of the first survey, which may be this try.
+    HeaderMask selectMask(Observation seen) {
+        return finished.isEmpty() ? findMask(seen) : mask;
     }
 
     /// The surveys that a later search need not repeat. It repeats all if the first was not valid, to find out why.

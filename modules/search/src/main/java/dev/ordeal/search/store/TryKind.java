@@ -1,6 +1,7 @@
 package dev.ordeal.search.store;
 
 import dev.ordeal.search.planning.StoreSurvey;
+import java.util.List;
 
 /// What a try of a store does. [StorePlanner] decides that once, when the try's generation begins.
 public sealed interface TryKind {
@@ -16,15 +17,28 @@ public sealed interface TryKind {
     /// It repeats or varies the plan of `--around`.
     record Variant() implements TryKind {}
 
-    /// It runs experiments of the [FirstPass].
-    record Experiments() implements TryKind {}
+    /// It has one round of drawn faults: see [DrawnTries].
+    ///
+    /// @param number counts the tries of this kind from 0
+    record Drawn(int number) implements TryKind {}
+
+    /// It has several rounds of dense faults, and strikes at rare events in each: see [RoundPlanner].
+    record Reactive() implements TryKind {}
+
+    /// It repeats an earlier try up to a rare event, and goes on differently.
+    record FollowUp() implements TryKind {}
+
+    /// It runs these experiments and surveys of the [FirstPass].
+    record Experiments(List<PassTask> tasks) implements TryKind {}
 
     /// It keeps a node away until that needs a snapshot: see [CatchUpPlanner].
-    record CatchUp() implements TryKind {}
+    ///
+    /// @param number counts the tries of this kind from 0
+    record CatchUp(int number) implements TryKind {}
 
     /// It takes nodes away until the others serve: see [MajorityTries].
     record Majority() implements TryKind {}
 
-    /// It has drawn faults: see [DrawnTries].
-    record Drawn() implements TryKind {}
+    /// An earlier release has run it, with a plan that is not known any more.
+    record Unknown() implements TryKind {}
 }

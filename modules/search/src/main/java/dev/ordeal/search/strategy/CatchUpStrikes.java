@@ -49,11 +49,28 @@ public record CatchUpStrikes(
                                 && fault.variant().equals("one"));
     }
 
-    public List<Strike> draw() {
+    /// Draws only the absence and the strikes during the transfer, for a round that has other faults too.
+    public List<Strike> drawTransfer() {
+        Rng rng = window.rng();
+        List<NodeId> nodes = new ArrayList<>(window.spec().services().nodes());
+        NodeId laggard = nodes.remove((int) rng.between(0, nodes.size() - 1));
+        Fault absence = rng.oneOf(window.faultsOfOne(Weights.CATCH_UP_ABSENCES));
+        List<Strike> strikes =
+                new ArrayList<>(List.of(strikeAt(laggard, 0, times.returns(), absence)));
+        strikes.addAll(drawChores(nodes));
+        strikes.addAll(drawInterruptions(laggard));
+        drawChangeOfMembers(laggard).ifPresent(strikes::add);
+        return strikes;
+    }
+
+    /// Draws the strikes of a whole try.
+    ///
+    /// @param mayDemote whether it [demotes the laggard by a snapshot][#drawDemotionBySnapshot], if the search can
+    public List<Strike> draw(boolean mayDemote) {
         Rng rng = window.rng();
         List<NodeId> nodes = new ArrayList<>(window.spec().services().nodes());
         Collections.shuffle(nodes, rng.random());
-        List<Strike> ofDemotion = drawDemotionBySnapshot(nodes);
+        List<Strike> ofDemotion = mayDemote ? drawDemotionBySnapshot(nodes) : List.of();
         if (!ofDemotion.isEmpty()) {
             return ofDemotion;
         }
@@ -126,17 +143,14 @@ public record CatchUpStrikes(
     /// Draws a try in which the laggard is demoted while it is away, so that only a snapshot can tell it. Restarts of the leader then
     /// cause elections, which the laggard must not win. It is not restarted itself, because it might read the members from its disk.
     ///
-    /// @return empty if the search lacks the faults for that, or this is to be another kind of try
+    /// @return empty if the search lacks the faults for that
     private List<Strike> drawDemotionBySnapshot(List<NodeId> nodes) {
         Rng rng = window.rng();
         Membership demotion = new Membership(MembershipChange.DEMOTE);
         List<Fault> absences = window.faultsOfOne(List.of("partition", "pause"));
         List<Fault> crashes =
                 window.faults(Weights.CRASHES, fault -> fault.variant().equals("leader"));
-        if (!window.spec().faults().contains(demotion)
-                || absences.isEmpty()
-                || crashes.isEmpty()
-                || !rng.percent(Weights.CATCH_UP_DEMOTION_PERCENT)) {
+        if (!window.spec().faults().contains(demotion) || absences.isEmpty() || crashes.isEmpty()) {
             return List.of();
         }
         List<Strike> strikes = new ArrayList<>();

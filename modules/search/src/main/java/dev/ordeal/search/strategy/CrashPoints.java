@@ -4,8 +4,6 @@ import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.search.Rng;
-import dev.ordeal.search.coverage.Corpus;
-import dev.ordeal.virtual.world.Event;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,32 +60,6 @@ public record CrashPoints() implements FaultStrategy {
     private static long drawEarlyTime(Window window) {
         long first = window.anyTime();
         return Math.min(first, window.anyTime());
-    }
-
-    /// Draws crashes in the work that follows rare events, such as the receipt of a snapshot. Its calls are of usual kinds, so that no other
-    /// trigger tells them apart. A strike whose event does not come costs nothing.
-    public static List<Strike> inRareWork(Window window, Corpus corpus) {
-        Rng rng = window.rng();
-        List<Fault> crashes = window.faultsOfOne(Weights.CRASHES);
-        List<Strike> strikes = new ArrayList<>();
-        for (long count = rng.between(4, 12); count > 0 && !crashes.isEmpty(); count--) {
-            corpus.rareEvent(
-                            rng.percent(Weights.RARE_WORK_ON_DISK_PERCENT)
-                                    ? Event::isOfDisk
-                                    : EventCatalog::isLine,
-                            rng)
-                    .map(event ->
-                            new Trigger(event, 1, rng.percent(Weights.RARE_WORK_AFTER_CALL_PERCENT))
-                                    .atDiskCall((int) rng.logBetween(1, 8)))
-                    .ifPresent(trigger ->
-                            strikes.add(
-                                    window.strike(
-                                                    window.part().fromNanos(),
-                                                    Window.MILLI,
-                                                    rng.oneOf(crashes))
-                                            .triggeredBy(trigger)));
-        }
-        return strikes;
     }
 
     /// Draws crashes in the first start of the nodes.

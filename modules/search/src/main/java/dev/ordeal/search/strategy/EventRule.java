@@ -42,8 +42,14 @@ public record EventRule(
                         !ofOne.isEmpty() && rng.percent(Weights.SINGLE_NODE_VARIANT_PERCENT)
                                 ? ofOne
                                 : variants);
+        return Optional.of(drawn(window, event, fault));
+    }
+
+    /// Draws when and how long this fault strikes.
+    static EventRule drawn(Window window, String event, Fault fault) {
+        Rng rng = window.rng();
         if (fault instanceof CallFault) {
-            return Optional.of(new EventRule(window, event, fault, Side.BEFORE, false, false));
+            return new EventRule(window, event, fault, Side.BEFORE, false, false);
         }
         List<Side> sides =
                 Event.isOfDisk(event)
@@ -54,14 +60,17 @@ public record EventRule(
                                 Side.AFTER,
                                 Side.SOON_AFTER,
                                 Side.SOON_AFTER);
-        return Optional.of(
-                new EventRule(
-                        window,
-                        event,
-                        fault,
-                        rng.oneOf(sides),
-                        isCrash(fault) && rng.percent(Weights.IMMEDIATE_RESTART_PERCENT),
-                        rng.percent(Weights.HIT_ANY_NODE_PERCENT)));
+        return new EventRule(
+                window,
+                event,
+                fault,
+                rng.oneOf(sides),
+                isCrash(fault) && rng.percent(Weights.IMMEDIATE_RESTART_PERCENT),
+                rng.percent(Weights.HIT_ANY_NODE_PERCENT));
+    }
+
+    EventRule hittingAnyNode(boolean isDrawn) {
+        return new EventRule(window, event, fault, side, isBrief, isDrawn);
     }
 
     /// The node at the event takes the place of a leader.

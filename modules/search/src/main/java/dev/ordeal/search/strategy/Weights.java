@@ -8,11 +8,11 @@ import java.util.List;
 /// A plain number is the weight of a [FaultStrategy] relative to the others. In a list, each choice appears as often as its weight.
 public final class Weights {
     // DrawnTries and StrikeDraws
-    public static final int MUTATION_PERCENT = 20;
     public static final int FIRST_START_CRASH_PERCENT = 12;
-    public static final int RARE_WORK_CRASH_PERCENT = 30;
+    public static final int REACTIONS_IN_DRAWN_TRY_PERCENT = 30;
     public static final int BURSTS_PERCENT = 90;
-    public static final int MUTATION_AT_EVENT_PERCENT = 50;
+    public static final int FOLLOW_UP_OF_EVENT_PERCENT = 70;
+    public static final int FOLLOW_UP_HITS_EVENT_PERCENT = 75;
     public static final int AROUND_NEW_SEED_PERCENT = 30;
     public static final int AROUND_BRANCH_PERCENT = 70;
 
@@ -26,9 +26,36 @@ public final class Weights {
 
     // RoundPlanner
     public static final int ROUNDS_WITH_RESTARTS_PERCENT = 85;
-    public static final int QUICK_ROUNDS_PERCENT = 75;
+    public static final int QUICK_ROUNDS_PERCENT = 55;
+    public static final int CATCH_UP_ROUNDS_PERCENT = 20;
+    public static final int ROUND_MEMBER_CHANGES_PERCENT = 40;
     public static final int ROUND_MIN_CRASH_PERCENT = 18;
     public static final int ROUND_MAX_CRASH_PERCENT = 30;
+
+    // Reactions
+    public static final int MAX_EXPECTED_REACTIONS = 6;
+    public static final int MAX_RIVALS_OF_RARE_EVENT = 12;
+    public static final int REACTION_IN_WHOLE_WINDOW_PERCENT = 70;
+    public static final int REACTION_AT_PEER_PERCENT = 30;
+    public static final int PEER_IS_LEADER_PERCENT = 60;
+    public static final int REACTION_AT_LATER_DISK_CALL_PERCENT = 40;
+    public static final List<String> REACTIONS =
+            List.of(
+                    "pause",
+                    "pause",
+                    "pause",
+                    "partition",
+                    "partition",
+                    "partition",
+                    "kill",
+                    "kill",
+                    "power",
+                    "power",
+                    "membership",
+                    "membership",
+                    "fail",
+                    "hold",
+                    "starve");
 
     // QuickSuccession
     public static final int QUICK_SUCCESSION = 28;
@@ -107,8 +134,6 @@ public final class Weights {
     public static final int CRASH_POINTS = 6;
     public static final int CRASH_ONLY_IN_OPERATIONS_PERCENT = 30;
     public static final int CRASH_AT_DISK_EVENT_PERCENT = 75;
-    public static final int RARE_WORK_ON_DISK_PERCENT = 50;
-    public static final int RARE_WORK_AFTER_CALL_PERCENT = 50;
     public static final int FIRST_START_AFTER_CALL_PERCENT = 50;
 
     // Blackouts
@@ -160,7 +185,6 @@ public final class Weights {
     public static final int CATCH_UP_RESTART_PERCENT = 40;
     public static final int CATCH_UP_EARLY_RESTART_PERCENT = 65;
     public static final int CATCH_UP_MEMBER_CHANGE_PERCENT = 25;
-    public static final int CATCH_UP_DEMOTION_PERCENT = 35;
     public static final List<Integer> CATCH_UP_INTERRUPTION_COUNTS =
             List.of(0, 1, 1, 2, 2, 2, 3, 3);
     public static final List<String> CATCH_UP_ABSENCES =
@@ -211,6 +235,7 @@ public final class Weights {
     public static final int LATE_MAX_PERCENT = 60;
 
     // ApplicationPlanner
+    public static final int APPLICATION_FOLLOW_UP_PERCENT = 20;
     public static final int APPLICATION_CUTS_RESET_PERCENT = 60;
     public static final int PATIENT_CLIENTS_PERCENT = 80;
     public static final int AT_REPLICAS_PERCENT = 70;

@@ -51,6 +51,9 @@ final class FirstPassTest {
         /// A round begins too late unless it has a longer pause than this before its first strike.
         long recoveryNanos;
 
+        /// The purpose of the round that violates its try with a known bug; empty if there is none.
+        String showsKnownBug = "";
+
         /// The activities whose surveys show steps.
         Set<Activity> withSteps = EnumSet.allOf(Activity.class);
 
@@ -64,16 +67,20 @@ final class FirstPassTest {
                 int index = plans.tries();
                 Measurements measured = TestMeasurements.NONE;
                 long calls = CALLS_OF_DRAWN_TRY;
+                ExitCode result = ExitCode.VALID;
                 if (isOfFirstPass(plans, index)) {
                     ofPass.add(plans.plan(index));
                     measured = TestMeasurements.withRounds(answer(ofPass.getLast()));
                     calls = callsOfRound * ofPass.getLast().laterRounds().size();
                     ownCalls += calls;
+                    if (listPurposes(ofPass.getLast()).anyMatch(showsKnownBug::equals)) {
+                        result = ExitCode.VIOLATED;
+                        plans.planner.noteKnownBug(index);
+                    }
                 } else {
                     otherCalls += calls;
                 }
-                Observation seen =
-                        new Observation(ExitCode.VALID, "", "", 1, SECOND, Map.of(), measured);
+                Observation seen = new Observation(result, "", "", 1, SECOND, Map.of(), measured);
                 plans.learn(plans.delta(seen), calls);
             }
             return this;
@@ -154,14 +161,28 @@ final class FirstPassTest {
     }
 
     @Test
-    void itTakesAtMostHalfOfTheWorkAlsoIfItsTriesAreExpensive() {
+    void itTakesAtMostAThirdOfTheWorkAlsoIfItsTriesAreExpensive() {
         PlannedSearch search = new PlannedSearch(newSpace());
         search.callsOfRound = 6_000;
 
         search.run(25);
-        assertThat(search.ownCalls).isBetween(search.otherCalls / 2, search.otherCalls * 11 / 10);
+        assertThat(search.ownCalls).isBetween(search.otherCalls / 10, search.otherCalls / 2);
         search.run(57);
-        assertThat(search.ownCalls).isLessThan(search.otherCalls * 11 / 10);
+        assertThat(search.ownCalls).isBetween(search.otherCalls / 10, search.otherCalls / 2);
+    }
+
+    @Test
+    void theExperimentsBesideAKnownBugAreRepeatedWithoutIt() {
+        PlannedSearch search = new PlannedSearch(newSpace());
+        search.showsKnownBug = "the fault pause one";
+        search.withSteps.clear();
+        search.callsOfRound = 200;
+
+        search.run(80);
+
+        assertThat(search.listIds(State.VIOLATED)).containsExactly(search.showsKnownBug);
+        assertThat(search.listIds(State.PENDING)).isEmpty();
+        assertThat(search.listIds(State.NOT_COMPARABLE)).isEmpty();
     }
 
     @Test
@@ -242,7 +263,18 @@ final class FirstPassTest {
         plans.learn(
                 new Journal.Line(
                         plans.delta(seen),
-                        List.of(),
+                        List.of(
+                                new Discovery(
+                                        1,
+                                        "",
+                                        "",
+                                        "runs/new-bug",
+                                        0,
+                                        false,
+                                        null,
+                                        null,
+                                        false,
+                                        "")),
                         plans.tries(),
                         SyscallCounter.Counts.NONE,
                         List.of(),

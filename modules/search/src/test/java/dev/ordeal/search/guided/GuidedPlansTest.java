@@ -154,7 +154,8 @@ final class GuidedPlansTest {
         CoverageDelta lesson =
                 CoverageDelta.of(
                         new Observation(ExitCode.VALID, "", "", 1, 1, seen, TestMeasurements.NONE),
-                        known);
+                        known,
+                        (feature, nanos) -> false);
 
         assertThat(lesson.observation().behaviours())
                 .containsOnlyKeys(Feature.Kind.EVENT.of("fsync wal"));

@@ -21,6 +21,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -142,6 +143,8 @@ final class JournalTest {
                                 new Feature(Feature.Kind.PAIR, "log a > b", "log c > d"),
                                 5,
                                 Candidate.of(new GuidedPlans(space()).plan(0)))));
+        Feature event = Feature.Kind.EVENT.of("log a");
+        corpus.count(List.of(event));
         Path file = directory.resolve("corpus.json.gz");
         CorpusFile.write(
                 file, corpus, EarlierSearches.NONE, ProgramFingerprints.NONE, List.of(), space());
@@ -150,6 +153,7 @@ final class JournalTest {
         assertThat(CorpusFile.find(file).orElseThrow().addPlansTo(next, space()))
                 .endsWith("1 plan");
         assertThat(next.rarestPlans(9)).isEqualTo(corpus.rarestPlans(9));
+        assertThat(next.counts()).isEqualTo(new Corpus.Counts(1, Map.of(event, 2)));
 
         Specs.describeStore(directory, "tolerates: {kill: false}");
         assertThat(CorpusFile.find(file).orElseThrow().addPlansTo(new Corpus(), space()))

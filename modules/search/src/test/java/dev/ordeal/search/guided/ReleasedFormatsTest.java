@@ -2,12 +2,17 @@ package dev.ordeal.search.guided;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.ordeal.results.record.StoredJson;
 import dev.ordeal.search.Specs;
+import dev.ordeal.search.coverage.Corpus;
+import dev.ordeal.search.coverage.Feature;
+import dev.ordeal.search.coverage.HeaderMask;
 import dev.ordeal.search.experiment.EarlierSearches;
 import dev.ordeal.search.planning.Space;
 import dev.ordeal.workloads.campaign.ShardFile;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.session.ProgramFingerprints;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
@@ -84,21 +90,20 @@ final class ReleasedFormatsTest {
     /// Versions 1, 3, 4, 5 and 6.
     @ParameterizedTest
     @CsvSource({
-        "365a9e97, my-store, true",
-        "2361dd8d, likes, true",
-        "e8cdd63f, likes, true",
-        "270f23da, likes, true",
-        "270f23da, my-store, false",
-        "7f742185, likes, true",
-        "7f742185, my-store, false"
+        "365a9e97, my-store",
+        "2361dd8d, likes",
+        "e8cdd63f, likes",
+        "270f23da, likes",
+        "270f23da, my-store",
+        "7f742185, likes",
+        "7f742185, my-store"
     })
-    void everyTryOfAJournalIsComplete(String release, String search, boolean arePlansUnknown)
-            throws IOException {
+    void everyTryOfAJournalIsComplete(String release, String search) throws IOException {
         assertThat(readTries(release, search, directory))
                 .hasSizeGreaterThan(2)
                 .allSatisfy(line -> {
                     assertThat(line).hasNoNullFieldsOrPropertiesExcept("unlearnedIndex");
-                    assertThat(line.isPlanUnknown()).isEqualTo(arePlansUnknown);
+                    assertThat(line.isPlanUnknown()).isTrue();
                     assertThat(line.lesson().observation().activeNanos()).isPositive();
                     assertThat(line.lesson().observation().measurements().application().episodes())
                             .isNotNull();
@@ -135,14 +140,7 @@ final class ReleasedFormatsTest {
 
     @Test
     void aCorpusOfVersion1HasTestedNothing() throws IOException {
-        Path file = directory.resolve("corpus.json.gz");
-        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
-            out.write(
-                    "{\"formatVersion\":1,\"description\":\"\",\"plans\":[]}"
-                            .getBytes(StandardCharsets.UTF_8));
-        }
-
-        CorpusFile corpus = CorpusFile.find(file).orElseThrow();
+        CorpusFile corpus = readCorpus("{\"formatVersion\":1,\"description\":\"\",\"plans\":[]}");
 
         assertThat(corpus).hasNoNullFieldsOrProperties();
         assertThat(corpus.searches().experiments()).isEqualTo(EarlierSearches.NONE.experiments());
@@ -162,7 +160,37 @@ final class ReleasedFormatsTest {
     void aCorpusOfVersion4KeepsItsSurveys() throws IOException {
         RunSpec spec = Specs.ofRegisters(RELEASED + "/7f742185/programs/store/ordeal.yaml", 1);
 
-        assertThat(readCorpus("7f742185", "my-store").listKeptSurveys(spec)).hasSize(1);
+        assertThat(readCorpus("7f742185", "my-store").listKeptSurveys(spec))
+                .hasSize(1)
+                .allMatch(survey ->
+                        survey.seen().surveyFacts().orElseThrow().mask().equals(HeaderMask.NONE));
+    }
+
+    @Test
+    void aCorpusOfVersion4KeepsItsPlansWithTheirCounts() throws IOException {
+        CorpusFile corpus =
+                readCorpus(
+                        """
+                        {"formatVersion":4,"description":"","surveys":[],"plans":[{"plan":"{}","endNanos":9,
+                        "features":[{"feature":"event log leads","atNanos":5,"tries":2}]}],
+                        "searches":%s,"programs":%s}
+                        """
+                                .formatted(
+                                        StoredJson.JSON.valueToTree(EarlierSearches.NONE),
+                                        StoredJson.JSON.valueToTree(ProgramFingerprints.NONE)));
+
+        Feature line = Feature.Kind.EVENT.of("log leads");
+        assertThat(corpus.plans().getFirst().features())
+                .containsExactly(new CorpusFile.StoredFeature(line, 5));
+        assertThat(corpus.counts()).isEqualTo(new Corpus.Counts(0, Map.of(line, 3)));
+    }
+
+    private CorpusFile readCorpus(String json) throws IOException {
+        Path file = directory.resolve("corpus.json.gz");
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(file))) {
+            out.write(json.getBytes(StandardCharsets.UTF_8));
+        }
+        return CorpusFile.find(file).orElseThrow();
     }
 
     private static CorpusFile readCorpus(String release, String search) throws IOException {

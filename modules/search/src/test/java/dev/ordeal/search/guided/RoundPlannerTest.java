@@ -10,11 +10,12 @@ import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.search.Specs;
 import dev.ordeal.search.Tolerance;
 import dev.ordeal.search.coverage.Feature;
-import dev.ordeal.search.planning.Measurements;
 import dev.ordeal.search.planning.Observation;
 import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.planning.StartCost;
 import dev.ordeal.search.planning.TestMeasurements;
+import dev.ordeal.search.store.StorePlanner;
+import dev.ordeal.search.store.TryKind;
 import dev.ordeal.search.strategy.RestartBudget;
 import dev.ordeal.workloads.plan.Arrival;
 import dev.ordeal.workloads.plan.PlanJson;
@@ -28,7 +29,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,12 @@ import org.junit.jupiter.api.Test;
 final class RoundPlannerTest {
     private static final StartCost EXPENSIVE = new StartCost(13_000, 2_000);
 
-    private static List<Scenario> tries(int count, @Nullable StartCost cost, Space.Part... fixed) {
+    /// Plans the tries of one kind among the first so many.
+    private static List<Scenario> tries(
+            Class<? extends TryKind> kind,
+            int count,
+            @Nullable StartCost cost,
+            Space.Part... fixed) {
         RunSpec calm = Specs.ofRegisters("etcd", 3);
         GuidedPlans search =
                 new GuidedPlans(
@@ -48,27 +53,27 @@ final class RoundPlannerTest {
                                 null,
                                 null,
                                 null));
-        Measurements measured = TestMeasurements.withStartCost(cost);
+        Observation seen =
+                new Observation(
+                        ExitCode.VALID,
+                        "",
+                        "",
+                        1,
+                        SECOND,
+                        Map.of(Feature.Kind.EVENT.of("fsync wal"), 5L),
+                        TestMeasurements.withStartCost(cost));
         List<Scenario> plans = new ArrayList<>();
-        while (plans.size() < count) {
-            Scenario plan = search.plan(search.tries());
-            plans.add(plan);
-            Map<Feature, Long> seen =
-                    Map.of(
-                            Feature.Kind.EVENT.of("fsync " + plans.size()),
-                            plan.spec().time().toNanos() - 1);
-            search.learn(
-                    search.delta(
-                            new Observation(ExitCode.VALID, "", "", 1, SECOND, seen, measured)),
-                    /* syscalls= */ 0);
+        while (search.tries() < count) {
+            if (kind.isInstance(((StorePlanner) search.planner).kindOf(search.tries()))) {
+                plans.add(search.plan(search.tries()));
+            }
+            search.learn(search.delta(seen), /* syscalls= */ 0);
         }
         return plans;
     }
 
-    /// The rounds of the first pass have a purpose, and that of a brief try is only its recovery.
-    private static boolean hasDrawnRounds(Scenario plan) {
-        return !endsAtRecovery(plan)
-                && plan.laterRounds().stream().anyMatch(round -> round.purpose().isEmpty());
+    private static Scenario planFirstReactive(StartCost cost) {
+        return tries(TryKind.Reactive.class, 5, cost, Space.Part.NODES).getFirst();
     }
 
     private static boolean endsAtRecovery(Scenario plan) {
@@ -83,14 +88,18 @@ final class RoundPlannerTest {
     }
 
     @Test
-    void aCheapStartOrAGivenTimeKeepsOneRound() {
-        assertThat(tries(10, null)).allMatch(plan -> !hasDrawnRounds(plan));
-        assertThat(tries(10, EXPENSIVE, Space.Part.TIME)).allMatch(plan -> !hasDrawnRounds(plan));
+    void aCheapStartHasAFewRoundsAndAGivenTimeOnlyOne() {
+        assertThat(tries(TryKind.Reactive.class, 12, null))
+                .isNotEmpty()
+                .allSatisfy(plan -> assertThat(plan.laterRounds()).hasSizeBetween(1, 4));
+        assertThat(tries(TryKind.Reactive.class, 10, EXPENSIVE, Space.Part.TIME))
+                .isNotEmpty()
+                .allMatch(plan -> plan.laterRounds().isEmpty());
     }
 
     @Test
     void aBriefTryEndsWithARecoveryWithoutStrikes() {
-        assertThat(tries(16, null))
+        assertThat(tries(TryKind.Drawn.class, 16, null))
                 .filteredOn(RoundPlannerTest::endsAtRecovery)
                 .hasSizeGreaterThan(2)
                 .allSatisfy(plan -> {
@@ -101,25 +110,19 @@ final class RoundPlannerTest {
                     assertThat(plan.plan().arrivals().getLast().atNanos())
                             .isGreaterThan(7 * SECOND);
                 });
-        assertThat(tries(16, null, Space.Part.TIME)).noneMatch(RoundPlannerTest::endsAtRecovery);
+        assertThat(tries(TryKind.Drawn.class, 16, null, Space.Part.TIME))
+                .noneMatch(RoundPlannerTest::endsAtRecovery);
     }
 
     @Test
-    void mostTriesHaveRoundsAndABudgetOfRestartsOrNone() {
-        List<Scenario> plans = tries(60, EXPENSIVE, Space.Part.NODES, Space.Part.KEYS);
+    void aTryWithRoundsHasABudgetOfRestartsOrNone() {
         List<Scenario> withRounds =
-                IntStream.range(1, plans.size())
-                        .filter(index -> index % 6 != 1) // These may be kept plans with new tails.
-                        .mapToObj(plans::get)
-                        .filter(RoundPlannerTest::hasDrawnRounds)
-                        .toList();
+                tries(TryKind.Reactive.class, 70, EXPENSIVE, Space.Part.NODES, Space.Part.KEYS);
 
-        assertThat(plans.subList(0, 3)).allMatch(plan -> !hasDrawnRounds(plan));
-        assertThat(plans.get(4)).matches(RoundPlannerTest::hasDrawnRounds);
-        assertThat(plans.get(7)).matches(plan -> !hasDrawnRounds(plan));
+        // Each round also has a reaction, which is not paid from the budget.
         assertThat(withRounds)
-                .hasSizeBetween(25, 48)
-                .allMatch(plan -> restarts(plan) <= 30)
+                .hasSizeBetween(20, 35)
+                .allMatch(plan -> restarts(plan) <= 30 + plan.laterRounds().size() + 1)
                 .anyMatch(plan -> restarts(plan) > 10);
         assertThat(withRounds)
                 .filteredOn(plan -> restarts(plan) == 0)
@@ -131,12 +134,12 @@ final class RoundPlannerTest {
         StartCost busy = new StartCost(4_000, 8_000);
         StartCost quiet = new StartCost(13_000, 100);
         long justifiedNanos = 8 * busy.inCallsOfLoad() * SECOND / busy.callsPerSecond();
-        Scenario plan = tries(5, busy, Space.Part.NODES).getLast();
+        Scenario plan = planFirstReactive(busy);
 
         assertThat(plan.laterRounds().getLast().atNanos()).isLessThan(justifiedNanos);
         // No further round could begin in time, after the longest pause for a recovery.
         assertThat(plan.spec().time().toNanos() + 4 * SECOND).isGreaterThan(justifiedNanos);
-        assertThat(tries(5, quiet, Space.Part.NODES).getLast().laterRounds()).hasSize(14);
+        assertThat(planFirstReactive(quiet).laterRounds()).hasSize(14);
     }
 
     /// The numbers of the rounds in which each key has such operations. The pause before a round belongs to that round.
@@ -157,7 +160,7 @@ final class RoundPlannerTest {
 
     @Test
     void eachRoundChangesItsOwnKeysAndIsStoredInThePlan() {
-        Scenario plan = tries(5, EXPENSIVE, Space.Part.NODES).getLast();
+        Scenario plan = planFirstReactive(EXPENSIVE);
         Map<String, Set<Long>> roundsByKey = groupRoundsByKey(plan, false);
 
         assertThat(roundsByKey.values()).allMatch(rounds -> rounds.size() == 1);
@@ -170,7 +173,7 @@ final class RoundPlannerTest {
 
     @Test
     void thePauseAfterARoundReadsItsKeys() {
-        Scenario plan = tries(5, EXPENSIVE, Space.Part.NODES).getLast();
+        Scenario plan = planFirstReactive(EXPENSIVE);
         Map<String, Set<Long>> changed = groupRoundsByKey(plan, false);
         Map<String, Set<Long>> read = groupRoundsByKey(plan, true);
 

@@ -12,6 +12,7 @@ import dev.ordeal.search.Specs;
 import dev.ordeal.search.Tolerance;
 import dev.ordeal.search.coverage.Corpus;
 import dev.ordeal.search.coverage.Feature;
+import dev.ordeal.search.coverage.HeaderMask;
 import dev.ordeal.search.experiment.EarlierSearches;
 import dev.ordeal.search.planning.HarmlessCause;
 import dev.ordeal.search.planning.Measurements;
@@ -58,7 +59,9 @@ final class SurveysTest {
 
     /// A valid try with a failover of one second.
     private static Observation observe(ThreadProfile.Calls calls, int leaderChanges) {
-        SurveyFacts facts = new SurveyFacts(List.of(2 * SECOND), leaderChanges, 0, true, calls, 10);
+        SurveyFacts facts =
+                new SurveyFacts(
+                        List.of(2 * SECOND), leaderChanges, 0, true, calls, 10, HeaderMask.NONE);
         Measurements measured = TestMeasurements.withSurvey(facts);
         return new Observation(
                 ExitCode.VALID,
@@ -85,6 +88,7 @@ final class SurveysTest {
                         Map.of(),
                         TestMeasurements.NONE),
                 List.of(),
+                "",
                 Map.of(),
                 Map.of(),
                 List.of(),

@@ -45,16 +45,17 @@ final class CatchUpPlannerTest {
 
     private List<Scenario> drawPlans() {
         return IntStream.range(0, 30)
-                .mapToObj(index -> planner.draw(space, 3, Window.SECOND, true, Rng.of(1, index)))
+                .mapToObj(index ->
+                        planner.draw(space, 3, Window.SECOND, true, index, Rng.of(1, index)))
                 .map(candidate -> candidate.scenario())
                 .toList();
     }
 
     @Test
     void strikesWaitForTheEventsOfTheTransfersWithTheStrongestSign() {
-        planner.learn(1, true, new Transfers(0, 0, List.of("write guessed")));
-        planner.learn(2, true, new Transfers(1, 0, TRANSFER));
-        planner.learn(3, true, new Transfers(0, 1, List.of("send other <512")));
+        planner.learn(true, new Transfers(0, 0, List.of("write guessed")));
+        planner.learn(true, new Transfers(1, 0, TRANSFER));
+        planner.learn(true, new Transfers(0, 1, List.of("send other <512")));
 
         List<Scenario> plans = drawPlans();
 
@@ -71,7 +72,7 @@ final class CatchUpPlannerTest {
     @Test
     void triesWithoutATransferMakeLaterOnesWriteMore() {
         int before = countOperations();
-        IntStream.range(0, 4).forEach(index -> planner.learn(index, true, Transfers.NONE));
+        IntStream.range(0, 4).forEach(index -> planner.learn(true, Transfers.NONE));
         assertThat(countOperations()).isGreaterThan(2 * before);
     }
 

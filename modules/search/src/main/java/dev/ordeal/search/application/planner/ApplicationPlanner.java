@@ -18,7 +18,6 @@ import dev.ordeal.search.experiment.ExperimentList;
 import dev.ordeal.search.experiment.ListedExperiment;
 import dev.ordeal.search.experiment.Share;
 import dev.ordeal.search.planning.BoundsTally;
-import dev.ordeal.search.planning.GenerationSize;
 import dev.ordeal.search.planning.Observation;
 import dev.ordeal.search.planning.SearchBounds;
 import dev.ordeal.search.planning.Space;
@@ -46,6 +45,12 @@ import org.jspecify.annotations.Nullable;
 /// Shares the tries of an application between the [serial check][SerialSearch], the episodes of the [Passes], and [Crowds]. A load that has
 /// no episodes, such as test commands, gets crowds in place of the passes. A search of an upgrade has only crowds, and the comparisons of [UpgradePlans].
 public final class ApplicationPlanner implements TryPlanner {
+    /// Generations double from this size, because the first tries teach most.
+    private static final int FIRST_GENERATION = 8;
+
+    /// No earlier try continues a kept plan.
+    private static final int FIRST_FOLLOW_UP = 16;
+
     private static final int TRIES_PER_CROWD_IN_FIRST_PASS = 4;
 
     /// A generation may end early, so that the episodes which did not count are planned again soon. It has work for this many cores.
@@ -90,7 +95,6 @@ public final class ApplicationPlanner implements TryPlanner {
     private final StrikeDraws draws;
     private final Crowds crowds;
     private final GridTally struck = new GridTally();
-    private final GenerationSize generationSize = new GenerationSize();
     private final List<Fault> faults;
 
     private final List<Assignment> assignments = new ArrayList<>();
@@ -106,7 +110,7 @@ public final class ApplicationPlanner implements TryPlanner {
     /// Null unless the search compares two versions.
     private final @Nullable UpgradePlans upgrades;
 
-    private int unknownTries;
+    private int generationSize = FIRST_GENERATION;
     private int comparisons;
     private int turns;
     private int serialTurns;
@@ -149,8 +153,8 @@ public final class ApplicationPlanner implements TryPlanner {
         if (first == 0) {
             return assignSurveys();
         }
-        int end = assignUpTo(first + generationSize.tries());
-        generationSize.grow();
+        int end = assignUpTo(first + generationSize);
+        generationSize = Math.min(MAX_GENERATION, 2 * generationSize);
         return end;
     }
 
@@ -187,9 +191,8 @@ public final class ApplicationPlanner implements TryPlanner {
 
     /// Puts a try whose plan is unknown before the surveys.
     @Override
-    public boolean insertUnknownTry() {
+    public boolean insertUnknownTry(int index) {
         assignments.addFirst(Other.UNKNOWN);
-        unknownTries++;
         return true;
     }
 
@@ -427,29 +430,25 @@ public final class ApplicationPlanner implements TryPlanner {
         return plan(0);
     }
 
-    /// A survey is long and dull, and episodes have no times at which to cut them.
+    /// Episodes have no times at which to cut them.
     @Override
-    public Optional<Candidate> findPlanForCorpus(int index) {
-        return index < Math.max(1, unknownTries)
-                ? Optional.empty()
-                : Optional.of(draw(index))
-                        .filter(plan ->
-                                plan.whole().plan().episodes().isEmpty()
-                                        && !plan.whole().onlyComparesVersions());
+    public boolean canContinue(int index) {
+        return assignments.get(index) instanceof OfCrowd;
     }
 
-    private Candidate draw(int index) {
+    @Override
+    public Candidate draw(int index) {
         return drawAssigned(index).orElseGet(() -> drawFromStrategies(index));
     }
 
     private Candidate drawFromStrategies(int index) {
         Rng rng = Rng.of(space.base().seed(), index);
         UnaryOperator<Window> narrowing = window -> crowds.narrow(crowdOf(index), window);
-        Optional<Candidate> mutated =
-                index >= StrikeDraws.FIRST_MUTATION && rng.percent(Weights.MUTATION_PERCENT)
-                        ? draws.drawMutation(Window.SECOND, narrowing, rng)
+        Optional<Candidate> followUp =
+                index >= FIRST_FOLLOW_UP && rng.percent(Weights.APPLICATION_FOLLOW_UP_PERCENT)
+                        ? draws.drawFollowUp(Window.SECOND, narrowing, rng)
                         : Optional.empty();
-        return mutated.orElseGet(() -> {
+        return followUp.orElseGet(() -> {
             long unit = Math.max(Window.SECOND, failoverNanos());
             Candidate load = swarm.drawnForApplication(calibration(), unit, rng);
             return draws.addStrikes(
