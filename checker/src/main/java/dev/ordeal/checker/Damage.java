@@ -48,14 +48,16 @@ public record Damage(
 
     /// Returns words such as `lost 145 of 239 acknowledged elements on 19 keys`.
     public String describe() {
+        return describeShare() + (keys > 1 ? " on " + Plural.plain(keys, "key") : "");
+    }
+
+    private String describeShare() {
         String share = (atLeast ? "at least " : "") + count + " of " + total;
         String units = total == 1 ? unit : unit + "s";
-        String where = keys > 1 ? " on " + Plural.plain(keys, "key") : "";
         return switch (fate) {
-            case LOST -> "lost %s acknowledged %s%s".formatted(share, units, where);
-            case UNKNOWN -> "%s acknowledged %s may be lost%s".formatted(share, units, where);
-            case SURVIVED ->
-                    "%s %s %s stale%s".formatted(share, units, count == 1 ? "was" : "were", where);
+            case LOST -> "lost %s acknowledged %s".formatted(share, units);
+            case UNKNOWN -> "%s acknowledged %s may be lost".formatted(share, units);
+            case SURVIVED -> "%s %s %s stale".formatted(share, units, count == 1 ? "was" : "were");
         };
     }
 
@@ -86,7 +88,7 @@ public record Damage(
                         .skip(1)
                         .map(Evidence::damage)
                         .filter(Objects::nonNull)
-                        .map(damage -> "; also, " + damage.describe())
+                        .map(damage -> "; also, " + damage.describeShare())
                         .collect(Collectors.joining());
     }
 }

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /// @param rule the name of the broken [Rule]; empty if the check names none for this piece
 /// @param atNanos when an observer saw it, on the clock of the history; null if only its operations and records have times
 /// @param damage the amount of this kind of damage in the whole history; null unless this is its first piece, and it is counted
-/// @param formerKind the kind under which releases up to 0.7.0 reported this piece as the finding's only bug, if it has since got
-///     another kind or place; otherwise empty
+/// @param initialKind if its check found this piece first, and then renamed it or put worse damage before it: the kind that it had
+///     at first; otherwise empty
 public record Evidence(
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String kind,
         String sentence,
@@ -42,7 +42,7 @@ public record Evidence(
                 @Nullable Long atNanos,
         @JsonInclude(JsonInclude.Include.NON_NULL) @JsonSetter(nulls = Nulls.SET)
                 @Nullable Damage damage,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) String formerKind) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) String initialKind) {
     public Evidence {
         sentence = Printable.line(sentence);
         operations = List.copyOf(operations);
@@ -110,7 +110,7 @@ public record Evidence(
                 rule,
                 atNanos,
                 damage,
-                formerKind);
+                initialKind);
     }
 
     public Evidence at(@Nullable FailureSite other) {
@@ -126,7 +126,7 @@ public record Evidence(
                 rule,
                 atNanos,
                 damage,
-                formerKind);
+                initialKind);
     }
 
     public Evidence withRows(@Nullable OffendingRows others) {
@@ -142,7 +142,7 @@ public record Evidence(
                 rule,
                 atNanos,
                 damage,
-                formerKind);
+                initialKind);
     }
 
     public Evidence withNodeFacts(List<NodeFact> facts) {
@@ -158,7 +158,7 @@ public record Evidence(
                 rule,
                 atNanos,
                 damage,
-                formerKind);
+                initialKind);
     }
 
     public Evidence breaking(String name) {
@@ -174,7 +174,7 @@ public record Evidence(
                 name,
                 atNanos,
                 damage,
-                formerKind);
+                initialKind);
     }
 
     public Evidence seenAt(long nanos) {
@@ -190,7 +190,7 @@ public record Evidence(
                 rule,
                 nanos,
                 damage,
-                formerKind);
+                initialKind);
     }
 
     public Evidence withDamage(Damage amount) {
@@ -206,10 +206,10 @@ public record Evidence(
                 rule,
                 atNanos,
                 amount,
-                formerKind);
+                initialKind);
     }
 
-    public Evidence formerly(String earlierKind) {
+    public Evidence withInitialKind(String kindAtFirst) {
         return new Evidence(
                 kind,
                 sentence,
@@ -222,7 +222,7 @@ public record Evidence(
                 rule,
                 atNanos,
                 damage,
-                earlierKind);
+                kindAtFirst);
     }
 
     /// Its sentence, with the amount of damage if it has one.

@@ -98,10 +98,10 @@ public enum Severity {
     public static List<Evidence> sortWorstFirst(String check, List<Evidence> evidence) {
         Comparator<Evidence> byClass = Comparator.comparing(piece -> of(check, piece.symptom()));
         List<Evidence> sorted = new ArrayList<>(evidence);
-        if (sorted.stream().allMatch(piece -> piece.formerKind().isEmpty())
+        if (sorted.stream().allMatch(piece -> piece.initialKind().isEmpty())
                 && sorted.stream()
                         .anyMatch(piece -> byClass.compare(piece, evidence.getFirst()) < 0)) {
-            sorted.set(0, sorted.getFirst().formerly(sorted.getFirst().kind()));
+            sorted.set(0, sorted.getFirst().withInitialKind(sorted.getFirst().kind()));
         }
         sorted.sort(byClass);
         return List.copyOf(sorted);

@@ -106,7 +106,8 @@ final class ArchitectureTest {
             "HistoryLines|ReplayComparison|RunDirectory|RecordedExchanges|RecordedLogs|Night|Signatures|Progress|NightShard";
 
     /// The classes that compare a stored id of a bug with a violation.
-    private static final String READERS_OF_IDS = "BugId|Violation|KnownBugs|SeenBugs|Regression";
+    private static final String READERS_OF_IDS =
+            "BugId|Violation|KnownBugs|SeenBugs|Regression|ModelAnomalies";
 
     /// The classes that read a stored format.
     private static final List<String> READERS =

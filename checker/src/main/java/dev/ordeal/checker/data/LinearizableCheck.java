@@ -156,7 +156,7 @@ public record LinearizableCheck(
         named.addAll(unnamed);
         Verdict verdict =
                 !named.isEmpty()
-                        ? violated(named, names.formerFirst(), run, bounds)
+                        ? violated(named, names.initialKind(), run, bounds)
                         : !open.isEmpty()
                                 ? new Verdict.Undecided(open.getFirst().sentence(), open)
                                 : ordered(run, witnesses, operations, bounds);
@@ -203,13 +203,15 @@ public record LinearizableCheck(
                 .formatted(what, why, way.order().length, part.operations());
     }
 
-    /// @param formerKind the [Evidence#formerKind] of the first key, if the model is a step function
+    /// @param initialKind the [Evidence#initialKind] of the first key, if the model is a step function
     private Verdict violated(
-            List<DamageSurvey.Violated> keys, String formerKind, RunRecord run, Bounds bounds) {
+            List<DamageSurvey.Violated> keys, String initialKind, RunRecord run, Bounds bounds) {
         DamageSurvey.Violated first = keys.getFirst();
-        if (!formerKind.isEmpty()) {
+        if (!initialKind.isEmpty()) {
             keys.set(
-                    0, new DamageSurvey.Violated(first.part(), first.first().formerly(formerKind)));
+                    0,
+                    new DamageSurvey.Violated(
+                            first.part(), first.first().withInitialKind(initialKind)));
         }
         IntPredicate isCommitted = operation -> committed.apply(run).hasKept(operation);
         List<Evidence> evidence =

@@ -18,6 +18,7 @@ import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.diagnosis.CoreFate;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.checker.txn.Anomaly;
 import dev.ordeal.checker.txn.ConsistencyModel;
 import dev.ordeal.checker.txn.TransactionChecker.Keys;
@@ -27,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -122,17 +124,25 @@ public record TransactionCheck(String name, ConsistencyModel model, boolean list
 
     private Verdict verdict(TransactionReport report, History history) {
         CoreFate fates = new CoreFate(history);
-        List<Evidence> found =
+        List<Anomaly> found =
                 report.anomalies().stream()
                         .filter(anomaly -> model.forbids(anomaly.kind()))
                         .sorted(Comparator.comparing(Anomaly::kind))
-                        .map(TransactionCheck::evidence)
                         .toList();
         if (!found.isEmpty()) {
-            List<Evidence> named =
-                    new ArrayList<>(found.stream().map(piece -> nameByFate(piece, fates)).toList());
-            if (!named.getFirst().equals(found.getFirst())) {
-                named.set(0, named.getFirst().formerly(found.getFirst().kind()));
+            List<Evidence> named = new ArrayList<>();
+            Set<Map.Entry<Anomaly.Kind, String>> counted = new HashSet<>();
+            for (Anomaly anomaly : found) {
+                String kind = nameByFate(anomaly, fates);
+                boolean isFirst = counted.add(Map.entry(anomaly.kind(), kind));
+                named.add(
+                        toEvidence(
+                                anomaly,
+                                kind,
+                                isFirst ? formatAmount(anomaly.kind(), report) : ""));
+            }
+            if (!named.getFirst().kind().equals(found.getFirst().words())) {
+                named.set(0, named.getFirst().withInitialKind(found.getFirst().words()));
             }
             List<Evidence> evidence = Severity.sortWorstFirst(name, named);
             String sentence =
@@ -153,28 +163,36 @@ public record TransactionCheck(String name, ConsistencyModel model, boolean list
                         + (stronger.isEmpty() ? "" : others));
     }
 
-    /// Renames a stale read unless the write that it has missed is seen again.
-    private static Evidence nameByFate(Evidence piece, CoreFate fates) {
-        if (!piece.kind().equals(Damage.STALE_READ)) {
-            return piece;
+    /// Returns the common name of an anomaly. It is a stale read only if the write that it has missed is seen again.
+    private static String nameByFate(Anomaly anomaly, CoreFate fates) {
+        if (!anomaly.words().equals(Damage.STALE_READ)) {
+            return anomaly.words();
         }
-        String kind =
-                switch (fates.findInTransactions(piece.operations())) {
-                    case LOST -> "lost commit";
-                    case UNKNOWN -> Damage.LOSS_OR_STALE_READ;
-                    case SURVIVED -> Damage.STALE_READ;
-                };
-        String sentence = kind + piece.sentence().substring(piece.kind().length());
-        return new Evidence(
-                kind, sentence, piece.operations(), List.of(), List.of(), piece.steps());
+        return switch (fates.findInTransactions(anomaly.operations())) {
+            case LOST -> "lost commit";
+            case UNKNOWN -> Damage.LOSS_OR_STALE_READ;
+            case SURVIVED -> Damage.STALE_READ;
+        };
+    }
+
+    /// Says how often the history has an anomaly; empty if only one was found. Not all cycles are examined, so there may be more.
+    private static String formatAmount(Anomaly.Kind kind, TransactionReport report) {
+        int count = report.counts().getOrDefault(kind, 0);
+        return count <= 1
+                ? ""
+                : " (at least %s of %s in %s)"
+                        .formatted(
+                                Plural.plain(count, "case"),
+                                kind.title(),
+                                Plural.plain(report.transactions(), "transaction"));
     }
 
     /// The name in the literature stands after the common one, if the two differ much.
-    private static Evidence evidence(Anomaly found) {
+    private static Evidence toEvidence(Anomaly found, String kind, String amount) {
         String title = found.kind().title();
-        String kind = found.words();
         String known = title.startsWith("G") ? " (" + title + ")" : "";
-        String said = kind + known + ": " + found.sentence();
-        return new Evidence(kind, said, found.operations(), List.of(), List.of(), found.steps());
+        String sentence = kind + known + ": " + found.sentence() + amount;
+        return new Evidence(
+                kind, sentence, found.operations(), List.of(), List.of(), found.steps());
     }
 }

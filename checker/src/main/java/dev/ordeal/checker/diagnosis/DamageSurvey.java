@@ -28,7 +28,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Finds every class of damage in the violated keys of a history, and counts it. An engine stops at one violation of a key, which may
 /// be the mildest. The survey changes no verdict.
@@ -39,9 +41,11 @@ public final class DamageSurvey {
     private static final long STEPS_TO_DECIDE = 2_000_000;
     private static final int BYTES_AN_OPERATION = 200;
 
+    private static final String WRONG_REFUSAL = "wrong refusal";
+
     /// The kinds that say that a read has missed a write, but come from a look at a few operations.
     private static final Set<String> MISSES =
-            Set.of(Damage.STALE_READ, Damage.LOST_WRITE, Damage.LOST_ELEMENT, "wrong refusal");
+            Set.of(Damage.STALE_READ, Damage.LOST_WRITE, Damage.LOST_ELEMENT, WRONG_REFUSAL);
 
     /// The kinds that say no more than that some reads are wrong.
     private static final Set<String> VAGUE =
@@ -69,6 +73,9 @@ public final class DamageSurvey {
     /// Whether every miss of every key is counted.
     private boolean isComplete = true;
 
+    /// Whether a read of any key has returned the value of a failed change.
+    private boolean hasAbortedRead;
+
     /// @param isCommitted whether the log on which all nodes agree has an operation
     public DamageSurvey(
             String check,
@@ -89,13 +96,22 @@ public final class DamageSurvey {
     public List<Evidence> survey(List<Violated> keys) {
         List<Optional<KeyMisses>> listed = keys.stream().map(key -> listMisses(key.part)).toList();
         listed.forEach(key -> key.ifPresent(found -> found.misses().forEach(survival::noteLag)));
+        List<Optional<Evidence>> impossibleReads =
+                IntStream.range(0, keys.size())
+                        .mapToObj(i -> findImpossibleRead(keys.get(i), listed.get(i)))
+                        .toList();
+        hasAbortedRead =
+                Stream.concat(
+                                keys.stream().map(Violated::first),
+                                impossibleReads.stream().flatMap(Optional::stream))
+                        .anyMatch(piece -> piece.kind().equals("aborted read"));
         List<Evidence> pieces = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
-            pieces.addAll(examine(keys.get(i), listed.get(i)));
+            pieces.addAll(examine(keys.get(i), listed.get(i), impossibleReads.get(i)));
         }
         String firstKind = keys.getFirst().first.kind();
         if (!pieces.getFirst().kind().equals(firstKind)) {
-            pieces.set(0, pieces.getFirst().formerly(firstKind));
+            pieces.set(0, pieces.getFirst().withInitialKind(firstKind));
         }
         return addAmounts(Severity.sortWorstFirst(check, pieces));
     }
@@ -119,8 +135,17 @@ public final class DamageSurvey {
         }
     }
 
+    /// Finds the evidence for the first read of a key whose answer no change explains.
+    private Optional<Evidence> findImpossibleRead(Violated key, Optional<KeyMisses> listed) {
+        return listed.flatMap(it -> it.impossibleReads().stream().findFirst())
+                .flatMap(read -> decideWith(key, other -> other == read))
+                .map(this::nameImpossibleRead)
+                .filter(piece -> !MISSES.contains(piece.kind()));
+    }
+
     /// Returns the evidence of a key, beginning with the piece that stands for the engine's.
-    private List<Evidence> examine(Violated key, Optional<KeyMisses> listed) {
+    private List<Evidence> examine(
+            Violated key, Optional<KeyMisses> listed, Optional<Evidence> impossibleRead) {
         if (model instanceof StepModel) {
             isComplete = false;
             findFate(key.first.kind()).ifPresent(fate -> count(fate, 1));
@@ -133,7 +158,7 @@ public final class DamageSurvey {
                 listed.stream()
                         .flatMap(it -> it.misses().stream())
                         .filter(miss -> !isLostUpdate(key, miss))
-                        .map(miss -> explain(miss, unit))
+                        .map(survival::doubtEarlyLoss)
                         .toList();
         List<Evidence> pieces = new ArrayList<>();
         for (Fate fate : Fate.values()) {
@@ -142,15 +167,14 @@ public final class DamageSurvey {
                 pieces.add(describeAll(key, unit, same));
             }
         }
-        placeFirst(key, misses, pieces);
-        listed.flatMap(it -> it.impossibleReads().stream().findFirst())
-                .flatMap(read -> decideWith(key, other -> other == read))
-                .map(this::nameImpossibleRead)
-                .filter(piece -> !MISSES.contains(piece.kind()))
-                .ifPresent(piece -> addIfNewClass(pieces, piece));
+        if (!isExplainedByAbortedReads(key.first)) {
+            placeFirst(key, misses, pieces);
+        }
+        impossibleRead.ifPresent(piece -> addIfNewClass(pieces, piece));
         if (pieces.stream().map(this::severity).noneMatch(Severity.LOST_DATA::equals)) {
             Optional<Evidence> lasting =
                     decideWith(key, survival::isFinal)
+                            .filter(piece -> !isExplainedByAbortedReads(piece))
                             .flatMap(piece -> nameLastingDamage(key, piece, misses));
             lasting.ifPresent(piece -> addIfNewClass(pieces, piece));
             QueueLosses.findCore(history, key.part)
@@ -170,10 +194,10 @@ public final class DamageSurvey {
         return isQueue ? KeyMisses.Unit.ELEMENT : KeyMisses.Unit.WRITE;
     }
 
-    /// Only the misses of a register can be explained by a partition. A miss of an element stands for several reads, on any nodes.
-    private Miss explain(Miss miss, KeyMisses.Unit unit) {
-        return survival.explainByLag(
-                unit == KeyMisses.Unit.WRITE ? survival.explainByPartition(miss) : miss);
+    /// Whether a failed change explains this refusal. If some failed changes take effect, as when a client repeats a request, then a
+    /// refused compare-and-set does not show which value it has found.
+    private boolean isExplainedByAbortedReads(Evidence piece) {
+        return hasAbortedRead && piece.kind().equals(WRONG_REFUSAL);
     }
 
     /// Whether the engine's evidence already describes this miss, as two compare-and-sets of one value.
@@ -258,12 +282,13 @@ public final class DamageSurvey {
     }
 
     private Evidence describe(Violated key, List<Integer> core, Fate fate, KeyMisses.Unit unit) {
+        // The last two operations are the miss itself. The report shows the others in a table.
         String listed =
-                "no order explains "
-                        + Descriptions.firstOf(
-                                core.stream().map(i -> Descriptions.operation(history, i)).toList(),
-                                8,
-                                "; ");
+                core.stream()
+                        .sorted()
+                        .skip(Math.max(0, core.size() - 2))
+                        .map(i -> Descriptions.operation(history, i))
+                        .collect(Collectors.joining(", and then ", "no order explains ", ""));
         Diagnosis diagnosis = diagnoser.diagnose(toArray(core), listed, fate);
         return diagnosis.kind().equals(Diagnosis.CAME_BACK)
                 ? new Evidence(diagnosis.kind(), diagnosis.sentence(key.part.key()), core)
@@ -295,9 +320,10 @@ public final class DamageSurvey {
             return piece;
         }
         Fate fate =
-                survival.explainByLag(new CoreFate(history, survival).findMiss(piece.operations()))
+                survival.doubtEarlyLoss(
+                                new CoreFate(history, survival).findMiss(piece.operations()))
                         .fate();
-        if (fate == Fate.SURVIVED && piece.kind().equals("wrong refusal")) {
+        if (fate == Fate.SURVIVED && piece.kind().equals(WRONG_REFUSAL)) {
             return piece;
         }
         count(fate, 1);
@@ -400,19 +426,24 @@ public final class DamageSurvey {
 
     private Optional<Damage> sumUp(Fate fate) {
         Tally tally = tallies.getOrDefault(fate, new Tally());
+        // The operations of a user's model have names that do not say which of them only read.
+        boolean countsAll = model instanceof StepModel;
         boolean countsReads = fate == Fate.SURVIVED;
         long total =
                 IntStream.range(0, history.size())
                         .filter(i -> history.outcome(i) == Outcome.OK)
-                        .filter(i -> countsReads ? survival.isRead(i) : isCounted(i))
+                        .filter(i -> countsAll || (countsReads ? survival.isRead(i) : isCounted(i)))
                         .count();
-        KeyMisses.Unit unit = units.size() == 1 ? units.iterator().next() : KeyMisses.Unit.WRITE;
-        // The operations of a user's model have names that do not say which of them only read.
-        if (tally.count == 0 || tally.count > total || model instanceof StepModel) {
+        if (tally.count == 0 || tally.count > total) {
             return Optional.empty();
         }
-        String noun = countsReads ? "read" : unit.name().toLowerCase(Locale.ROOT);
+        String noun = countsAll ? "operation" : nameUnit(fate);
         return Optional.of(new Damage(fate, tally.count, total, noun, tally.keys, !isComplete));
+    }
+
+    private String nameUnit(Fate fate) {
+        KeyMisses.Unit unit = units.size() == 1 ? units.iterator().next() : KeyMisses.Unit.WRITE;
+        return fate == Fate.SURVIVED ? "read" : unit.name().toLowerCase(Locale.ROOT);
     }
 
     private boolean isCounted(int operation) {

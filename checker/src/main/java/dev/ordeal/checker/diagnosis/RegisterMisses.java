@@ -16,11 +16,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Finds all reads of a register that return a value after it had been replaced. Each value must be written only once.
 ///
 /// A write has replaced a value if it began after that value was acknowledged or seen, or if it is a compare-and-set of that value.
-/// It has survived if it is seen again after the read. It is lost if the register goes on from the old value instead, by a
+/// It has survived if it is seen again after the read, or a value that compare-and-sets have made from it.
+/// It is lost if the register goes on from the old value instead, by a
 /// compare-and-set or in all final reads.
 final class RegisterMisses {
     private static final int NOBODY = -1;
@@ -34,6 +36,12 @@ final class RegisterMisses {
 
         /// The values that compare-and-sets made from it.
         final List<Version> successors = new ArrayList<>();
+
+        /// The value from which a compare-and-set made it, if one did.
+        @Nullable Version origin;
+
+        /// The rank of the last call that found it or a value that was made from it; -1 if none did.
+        int lastNeededRank = -1;
 
         /// The first operation to return that proves the write.
         int witness;
@@ -76,6 +84,7 @@ final class RegisterMisses {
             return Optional.empty();
         }
         operations.forEach(this::addReader);
+        findLastNeeds();
         List<Integer> lastAnswers = survival.findLastAnswers(reads);
         byValue.values().forEach(version -> findMisses(version, lastAnswers));
         return Optional.of(new KeyMisses(KeyMisses.Unit.WRITE, misses, impossibleReads));
@@ -120,7 +129,9 @@ final class RegisterMisses {
                         ? byValue.computeIfAbsent(value, _ -> new Version(NOBODY))
                         : byValue.get(value);
         if (access == Access.CAS && found != null) {
-            found.successors.add(Objects.requireNonNull(byValue.get(writtenValue(operation))));
+            Version made = Objects.requireNonNull(byValue.get(writtenValue(operation)));
+            made.origin = found;
+            found.successors.add(made);
         }
         if (history.outcome(operation) != Outcome.OK || value == Values.NONE) {
             return;
@@ -135,6 +146,19 @@ final class RegisterMisses {
         found.readers.add(operation);
         if (history.returnRank(operation) < found.knownRank()) {
             found.witness = operation;
+        }
+    }
+
+    /// Passes the last sighting of each value on to its origins. The latest come first, so that each value is visited once.
+    private void findLastNeeds() {
+        List<Version> versions = new ArrayList<>(byValue.values());
+        versions.sort(Comparator.comparingInt(Version::lastSeenRank).reversed());
+        for (Version seen : versions) {
+            Version needed = seen;
+            while (needed != null && needed.lastNeededRank < seen.lastSeenRank()) {
+                needed.lastNeededRank = seen.lastSeenRank();
+                needed = needed.origin;
+            }
         }
     }
 
@@ -168,7 +192,7 @@ final class RegisterMisses {
             while (missed < newer.size()
                     && newer.get(missed).knownRank() < history.invokeRank(reader)) {
                 Version next = newer.get(missed++);
-                if (seenLast == null || next.lastSeenRank() > seenLast.lastSeenRank()) {
+                if (seenLast == null || next.lastNeededRank > seenLast.lastNeededRank) {
                     seenLast = next;
                 }
             }
@@ -179,7 +203,7 @@ final class RegisterMisses {
                                 newer.subList(0, missed),
                                 Optional.of(seenLast)
                                         .filter(it ->
-                                                it.lastSeenRank() > history.returnRank(reader))));
+                                                it.lastNeededRank > history.returnRank(reader))));
             }
         }
         return oldReads;
@@ -204,8 +228,8 @@ final class RegisterMisses {
                                             .filter(it -> survival.isCommitted(it.writer)));
             if (survivor.isPresent()) {
                 add(Fate.SURVIVED, old, read, List.of(survivor.get()));
-            } else if (read.missed.stream().noneMatch(it -> isAcknowledgedBefore(it, read))) {
-                // It only contradicts another read, so no acknowledged write is missing.
+            } else if (read.missed.stream().allMatch(it -> isAcknowledgedLater(it, read))) {
+                // It only contradicts another read, of a write that went on to succeed.
                 add(Fate.SURVIVED, old, read, List.of(newest));
             } else {
                 add(Fate.UNKNOWN, old, read, read.missed.subList(lost, read.missed.size()));
@@ -243,8 +267,9 @@ final class RegisterMisses {
                                                 first.missed.getLast().writer, readers)));
     }
 
-    private boolean isAcknowledgedBefore(Version write, OldRead read) {
-        return history.returnRank(write.writer) < history.invokeRank(read.reader);
+    private boolean isAcknowledgedLater(Version write, OldRead read) {
+        return history.outcome(write.writer) == Outcome.OK
+                && history.returnRank(write.writer) > history.invokeRank(read.reader);
     }
 
     private boolean isLastState(OldRead read) {

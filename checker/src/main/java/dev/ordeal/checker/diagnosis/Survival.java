@@ -5,19 +5,15 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.lag.FinalRound;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /// What a record says, beyond the operations of one key, about whether a write survived: which reads are final, what the nodes have
-/// committed, and which nodes lagged.
+/// committed, and how long reads have lagged.
 final class Survival {
     private final History history;
     private final LossOrLag lossOrLag;
@@ -27,20 +23,7 @@ final class Survival {
     /// Whether the history says which reads are final. One of a run does, also if it was cut short and has none.
     private final boolean marksFinalReads;
 
-    /// A time in which a node acknowledged no change.
-    ///
-    /// @param earlierChanges the number of changes that it had acknowledged before
-    private record PassivePeriod(String node, int earlierChanges) {}
-
     private long longestLagNanos;
-
-    private final Set<PassivePeriod> laggingPeriods = new HashSet<>();
-
-    /// For each node, the changes that it has acknowledged. It is computed on first use.
-    private @Nullable Map<String, List<Integer>> changesByNode;
-
-    /// Computed on first use.
-    private @Nullable Partitions partitions;
 
     /// @param isCommitted whether the log on which all nodes agree has an operation
     Survival(History history, LossOrLag lossOrLag, IntPredicate isCommitted) {
@@ -101,51 +84,16 @@ final class Survival {
                 && !lossOrLag.hasLaggingRead();
     }
 
-    /// Notes that the node of a stale read was behind the others at that time.
+    /// Notes how far behind a stale read was.
     void noteLag(Miss miss) {
-        String node = history.answeringNode(miss.reader());
-        if (miss.fate() == Fate.SURVIVED && node != null) {
-            laggingPeriods.add(findPeriod(node, miss.reader()));
-        }
         if (miss.fate() == Fate.SURVIVED) {
             longestLagNanos = Math.max(longestLagNanos, measureAge(miss));
         }
     }
 
-    /// Counts a miss of unknown fate as a stale read if its node is [known to have lagged][#noteLag] then, and has acknowledged no
-    /// change since another node took the write. Such a node, as a deposed leader, would have missed that write in any case.
-    ///
-    /// It also doubts a loss if the final reads came so soon after the write that all nodes may still have lagged.
-    Miss explainByLag(Miss miss) {
-        if (miss.fate() == Fate.LOST && mayBeOnItsWay(miss)) {
-            return miss.with(Fate.UNKNOWN);
-        }
-        String node = history.answeringNode(miss.reader());
-        if (miss.fate() != Fate.UNKNOWN || node == null || isFinal(miss.reader())) {
-            return miss;
-        }
-        PassivePeriod period = findPeriod(node, miss.reader());
-        return laggingPeriods.contains(period)
-                        && period.equals(findPeriod(node, Collections.min(miss.writes())))
-                ? miss.with(Fate.SURVIVED)
-                : miss;
-    }
-
-    /// Counts a miss of unknown fate as a stale read if a partition kept all its writes from the node that answered. That node had to
-    /// miss them, so its answer is no sign of a loss.
-    Miss explainByPartition(Miss miss) {
-        if (miss.fate() != Fate.UNKNOWN || isFinal(miss.reader())) {
-            return miss;
-        }
-        if (partitions == null) {
-            partitions = new Partitions(history);
-        }
-        for (int write : miss.writes()) {
-            if (!partitions.separates(write, miss.reader())) {
-                return miss;
-            }
-        }
-        return miss.with(Fate.SURVIVED);
+    /// Makes the fate of a lost write unknown if the final reads came so soon after it that all nodes may still have [lagged][#noteLag].
+    Miss doubtEarlyLoss(Miss miss) {
+        return miss.fate() == Fate.LOST && mayBeOnItsWay(miss) ? miss.with(Fate.UNKNOWN) : miss;
     }
 
     private boolean mayBeOnItsWay(Miss miss) {
@@ -160,20 +108,5 @@ final class Survival {
     private long measureAge(Miss miss) {
         return history.invokedNanos(miss.reader())
                 - history.lastNanos(Collections.min(miss.writes()));
-    }
-
-    private PassivePeriod findPeriod(String node, int operation) {
-        if (changesByNode == null) {
-            changesByNode = new HashMap<>();
-            for (int i = 0; i < history.size(); i++) {
-                String by = history.answeringNode(i);
-                if (by != null && isAcknowledgedChange(i)) {
-                    changesByNode.computeIfAbsent(by, _ -> new ArrayList<>()).add(i);
-                }
-            }
-        }
-        int place =
-                Collections.binarySearch(changesByNode.getOrDefault(node, List.of()), operation);
-        return new PassivePeriod(node, place < 0 ? -place - 1 : place);
     }
 }

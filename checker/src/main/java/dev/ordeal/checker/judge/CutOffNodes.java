@@ -6,7 +6,6 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.commit.Applied;
-import dev.ordeal.checker.diagnosis.Partitions;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
@@ -186,7 +185,7 @@ public final class CutOffNodes {
     private void findIsolations() {
         Map<Object, List<Direction>> cuts = new HashMap<>();
         Map<String, Long> since = new TreeMap<>();
-        Set<Object> without = Partitions.findStrikesWithoutEffect(history);
+        Set<Object> without = findStrikesWithoutEffect(history);
         for (NemesisEvent event : history.nemesis()) {
             if (event instanceof NemesisEvent.FaultInjected it
                     && !without.contains(it.fault().strike())) {
@@ -205,6 +204,19 @@ public final class CutOffNodes {
             }
         }
         since.forEach((node, nanos) -> isolations.add(new Isolation(node, nanos, Long.MAX_VALUE)));
+    }
+
+    /// Finds the strikes that were probed, and had no effect.
+    private static Set<Object> findStrikesWithoutEffect(History history) {
+        Set<Object> without = new HashSet<>();
+        Set<Object> effective = new HashSet<>();
+        for (NemesisEvent event : history.nemesis()) {
+            if (event instanceof NemesisEvent.FaultProbed it) {
+                (it.effective() ? effective : without).add(it.fault().strike());
+            }
+        }
+        without.removeAll(effective);
+        return without;
     }
 
     /// Whether a node can exchange messages only with a minority, itself included.

@@ -1,11 +1,16 @@
 package dev.ordeal.checker.linear;
 
+import static dev.ordeal.checker.Damage.LOSS_OR_STALE_READ;
+import static dev.ordeal.checker.Damage.LOST_WRITE;
+import static dev.ordeal.checker.Damage.STALE_READ;
+
 import dev.ordeal.checker.bounds.Budget;
 import dev.ordeal.checker.bounds.Exhausted;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.linear.Linearizability.PartResult;
+import dev.ordeal.checker.migration.FormerAnomaly;
 import dev.ordeal.checker.model.Call;
 import dev.ordeal.checker.model.Model;
 import java.util.Arrays;
@@ -32,26 +37,15 @@ import java.util.stream.IntStream;
 ///
 /// @param <S> the model's state
 public final class ModelAnomalies<S> {
-    private static final String STALE_READ = "stale read";
-    private static final String LOST_WRITE = "lost write";
-    private static final String LOSS_OR_STALE_READ = "data loss or stale read";
     private static final String IMPOSSIBLE_STATE = "impossible state";
 
     /// A node counts as accepting changes if it acknowledges one of so many that follow its answer.
     private static final int NEXT_CHANGES = 10;
 
-    /// The name of one key's violation.
-    ///
-    /// @param isUncertain whether a stale read may also be a lost write, because the key was changed before anybody looked again
-    /// @param showsLag whether a later read saw the state that a stale read had missed
-    /// @param mayBeLoss whether no later answer needs the missed state, and nothing says that the node only lagged
-    private record Anomaly(String name, boolean isUncertain, boolean showsLag, boolean mayBeLoss) {
+    /// The name of one key's violation, and what stored ids know of it.
+    private record Anomaly(String name, FormerAnomaly former) {
         Anomaly(String name) {
-            this(name, false, false, false);
-        }
-
-        String nameByFate() {
-            return mayBeLoss ? LOSS_OR_STALE_READ : name;
+            this(name, new FormerAnomaly(name, /* isUncertain= */ false, /* showsLag= */ false));
         }
     }
 
@@ -87,8 +81,8 @@ public final class ModelAnomalies<S> {
     /// The names of the violations of one history.
     ///
     /// @param ofParts in the order of the parts; a name is empty if the budget did not suffice for it
-    /// @param formerFirst the name that releases up to 0.7.0 gave to the first, if that was another one; otherwise empty
-    public record Names(List<Optional<String>> ofParts, String formerFirst) {}
+    /// @param initialKind the [dev.ordeal.checker.Evidence#initialKind] of the first part
+    public record Names(List<Optional<String>> ofParts, String initialKind) {}
 
     /// Names the violation of each part.
     ///
@@ -99,26 +93,17 @@ public final class ModelAnomalies<S> {
                 violated.stream()
                         .map(part -> examine(part, model, orders.find(part, budget), budget))
                         .toList();
-        List<Optional<String>> names =
-                anomalies.stream().map(it -> it.map(Anomaly::nameByFate)).toList();
-        List<Anomaly> found = anomalies.stream().flatMap(Optional::stream).toList();
-        String formerFirst =
+        List<Optional<String>> names = anomalies.stream().map(it -> it.map(Anomaly::name)).toList();
+        List<FormerAnomaly> found =
+                anomalies.stream().flatMap(Optional::stream).map(Anomaly::former).toList();
+        String initialKind =
                 anomalies.stream()
                         .findFirst()
                         .flatMap(first -> first)
-                        .map(first -> findFormerName(first, found))
+                        .map(first -> first.former.findStoredName(found))
                         .filter(former -> !names.getFirst().equals(Optional.of(former)))
                         .orElse("");
-        return new Names(names, formerFirst);
-    }
-
-    /// Stored ids count the stale reads of all keys as lost writes if one key has lost a write, or none has shown lag.
-    private static String findFormerName(Anomaly first, List<Anomaly> found) {
-        boolean hasLoss =
-                found.stream().anyMatch(anomaly -> anomaly.name.equals(LOST_WRITE))
-                        || (found.stream().anyMatch(Anomaly::isUncertain)
-                                && found.stream().noneMatch(Anomaly::showsLag));
-        return hasLoss && first.name.equals(STALE_READ) ? LOST_WRITE : first.name;
+        return new Names(names, initialKind);
     }
 
     private static <S> Optional<Anomaly> examine(
@@ -151,13 +136,9 @@ public final class ModelAnomalies<S> {
         }
         if (areOnlyReadsWrong && states.fitsEarlierState(wrong)) {
             boolean showsLag = isMissedStateSeenLater();
-            boolean isUncertain = !showsLag && acceptsChanges();
-            boolean mayLag =
-                    history.answeringNode(part.operation(culprit)) != null
-                            && hasLaterChanges()
-                            && !acceptsChanges();
             return new Anomaly(
-                    STALE_READ, isUncertain, showsLag, !mayLag && !isMissedStateNeededLater());
+                    isMissedStateNeededLater() ? STALE_READ : LOSS_OR_STALE_READ,
+                    new FormerAnomaly(STALE_READ, !showsLag && acceptsChanges(), showsLag));
         }
         if (states.fitsEarlierState(wrong) || states.fitsStateWithGap(wrong)) {
             return new Anomaly(LOST_WRITE);
@@ -211,16 +192,6 @@ public final class ModelAnomalies<S> {
             }
         }
         return false;
-    }
-
-    /// Whether enough changes follow the wrong answer to tell that its node accepted none.
-    private boolean hasLaterChanges() {
-        return IntStream.range(part.operation(culprit) + 1, history.size())
-                        .filter(i -> history.outcome(i) == Outcome.OK)
-                        .filter(i -> !states.isObservation(Call.of(history, i)))
-                        .limit(NEXT_CHANGES)
-                        .count()
-                == NEXT_CHANGES;
     }
 
     /// Whether the node that gave the wrong answer acknowledged one of the next changes, of any key. One that only lags behind, such as

@@ -373,20 +373,24 @@ public final class NodeChecks {
         List<Evidence> evidence =
                 breaches.stream().distinct().map(breach -> evidence(check, breach)).toList();
         int lost = found.counts().getOrDefault(CommitRules.ACKNOWLEDGED, 0);
-        long writes =
-                IntStream.range(0, history.size())
-                        .filter(i -> history.outcome(i) == Outcome.OK && !history.onlyReads(i))
-                        .count();
         return Finding.of(
                 check,
-                Damage.addToFirstOfRule(
-                        evidence,
-                        Map.of(CommitRules.ACKNOWLEDGED, Damage.ofLoss(lost, writes, "write"))),
+                lost == 0 ? evidence : addAmountOfLoss(evidence, lost, history),
                 open,
                 kept,
                 compared,
                 Rule.of(Rule.Kind.ALGORITHM, broken),
                 details);
+    }
+
+    private static List<Evidence> addAmountOfLoss(
+            List<Evidence> evidence, int lost, History history) {
+        long writes =
+                IntStream.range(0, history.size())
+                        .filter(i -> history.outcome(i) == Outcome.OK && !history.onlyReads(i))
+                        .count();
+        return Damage.addToFirstOfRule(
+                evidence, Map.of(CommitRules.ACKNOWLEDGED, Damage.ofLoss(lost, writes, "write")));
     }
 
     private static Evidence evidence(String check, Breach breach) {

@@ -70,6 +70,22 @@ final class TransactionCheckTest {
     }
 
     @Test
+    void anAnomalyThatRecursIsCounted() throws Exception {
+        String abortedReads =
+                """
+                {"time":1,"process":0,"type":"invoke","f":"txn","value":[["append","x",1],["append","y",2]]}
+                {"time":2,"process":0,"type":"fail","f":"txn"}
+                {"time":3,"process":1,"type":"invoke","f":"txn","value":[["r","x",null]]}
+                {"time":4,"process":1,"type":"ok","f":"txn","value":[["r","x",[1]]]}
+                {"time":5,"process":1,"type":"invoke","f":"txn","value":[["r","y",null]]}
+                {"time":6,"process":1,"type":"ok","f":"txn","value":[["r","y",[2]]]}
+                """;
+        assertThat(judge("serializable list-append", abortedReads).verdict().sentence())
+                .startsWith("aborted read (G1a): ")
+                .endsWith(" (at least 2 cases of G1a in 2 transactions); that is not serializable");
+    }
+
+    @Test
     void writeSkewIsNotSerializableButIsSnapshotIsolation() throws Exception {
         Finding broken = judge("serializable list-append", WRITE_SKEW);
         assertThat(broken.verdict()).isInstanceOf(Verdict.Violated.class);

@@ -230,6 +230,12 @@ final class DamageSurveyTest {
                     register | p1 write x 1 0..1 ok; p1 write x 2 2..3 ok; p2 cas x 1 3 4..5 ok                               | lost write
                     register | p1 write x 1 0..1 ok; p2 read x 2..3 ok absent; p2 read x 4..5 ok 1; p2 read x 6..7 ok 9       | phantom read, stale read
                     register | p1 write x 1 0..1 ok; p1 write x 2 2..3 ok; p1 write x 1 4..5 ok; p2 read x 6..7 ok 2          | data loss or stale read
+                    register | p1 write x 1 0..1 ok; p1 cas x 1 2 2..5 ok; p2 read x 3..4 ok absent; p2 read x 6..7 ok 2      | stale read
+                    register | p1 write x 1 0..1 ok; p1 cas x 1 2 2..7 ok; p2 read x 3..4 ok absent; p2 read x 5..6 ok absent; p3 read x 8..9 ok 2 | stale read
+                    register | p1 write x 1 0..9 ok; p2 read x 1..2 ok 1; p2 read x 3..4 ok absent; p1 write x 2 10..11 ok    | stale read
+                    register | p1 write x 1 0.. unknown; p2 read x 1..2 ok 1; p2 read x 3..4 ok absent; p3 write x 2 5..6 ok  | data loss or stale read
+                    register | p1 write x 1 0..1 ok; p1 cas x 1 2 2..3 mismatch; p1 write x 3 4..5 ok                         | data loss or stale read
+                    register | p1 write x 1 0..1 ok; p1 cas x 1 2 2..3 mismatch; p1 write y 1 4..5 ok; p1 cas y 1 2 6..7 mismatch; p2 read y 8..9 ok 2 | aborted read
                     queue    | p1 enqueue q 1 0..1 ok; p1 enqueue q 2 2..3 ok; p1 enqueue q 3 4..5 ok; p2 dequeue q 6..7 ok 2; p2 dequeue q 8..9 ok 1; p2 dequeue q 10..11 ok absent | lost element, out of order
                     """)
     void eachClassOfAKeyHasEvidence(String model, String script, String kinds) {

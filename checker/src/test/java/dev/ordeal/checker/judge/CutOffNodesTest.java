@@ -86,8 +86,10 @@ final class CutOffNodesTest {
     }
 
     @Test
-    void aWriteThatCouldNotReachTheNodeIsNotCalledLost() throws Exception {
+    void aPartitionIsNoProofThatAMissedWriteHasSurvived() throws Exception {
         assertThat(judge(CUT + read(2, "n3", 1)).sentence())
+                .startsWith("1 of 2 acknowledged writes may be lost; cut-off node: n3 ");
+        assertThat(judge(CUT + read(2, "n3", 1) + read(3, "n1", 2)).sentence())
                 .contains("; stale read of x: ")
                 .doesNotContain("lost");
     }
@@ -132,9 +134,11 @@ final class CutOffNodesTest {
                 """
                 {"time":2000000000,"process":"nemesis","type":"info","f":"answered-elsewhere","value":{"command":"c2-1","node":"n1"}}
                 """;
-        assertThat(judge(CUT + writeAtN3(elsewhere) + read(2, "n3", 1)).sentence())
+        assertThat(
+                        judge(CUT + writeAtN3(elsewhere) + read(2, "n3", 1) + read(3, "n1", 2))
+                                .sentence())
                 .contains("and still answered 1 read;");
-        assertThat(judge(CUT + writeAtN3("") + read(2, "n3", 1)).sentence())
+        assertThat(judge(CUT + writeAtN3("") + read(2, "n3", 1) + read(3, "n1", 2)).sentence())
                 .contains("and still acknowledged 1 write and answered 1 read;");
     }
 

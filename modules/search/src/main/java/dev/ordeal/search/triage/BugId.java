@@ -82,34 +82,18 @@ public record BugId(
 
     /// The bugs of a run, so that a known one hides no other: each crash, each failed test, each finding of a user's check, each
     /// [class of damage][Severity] in the history, and a lack of progress unless a node has ended.
-    ///
-    /// A mistake that was seen inside a node explains the wrong answers, crashes and stalls of its run. Worse damage to the data is
-    /// still a bug of its own.
     public static List<BugId> allIn(Scenario plan, Judgement judgement) {
         List<BugId> firstOfClasses = listFirstOfEachClass(plan, judgement);
-        List<BugId> bugs =
-                judgement.violated().stream()
-                        .flatMap(finding ->
-                                switch (plan.roleOf(finding.check())) {
-                                    case NODES, TESTS, USER -> in(plan, finding);
-                                    case PROGRESS ->
-                                            in(plan, finding)
-                                                    .limit(judgement.hasEndedNode() ? 0 : 1);
-                                    case INTERNAL, HISTORY, ASSUMPTIONS ->
-                                            in(plan, finding).filter(firstOfClasses::contains);
-                                })
-                        .toList();
-        if (firstOfClasses.isEmpty()
-                || plan.roleOf(firstOfClasses.getFirst().check) != CheckRole.INTERNAL) {
-            return bugs;
-        }
-        BugId cause = firstOfClasses.getFirst();
-        Stream<BugId> worse =
-                bugs.stream()
-                        .filter(bug ->
-                                bug.severity().harmsData()
-                                        && bug.severity().isWorseThan(cause.severity()));
-        return Stream.concat(Stream.of(cause), worse).toList();
+        return judgement.violated().stream()
+                .flatMap(finding ->
+                        switch (plan.roleOf(finding.check())) {
+                            case NODES, TESTS, USER -> in(plan, finding);
+                            case PROGRESS ->
+                                    in(plan, finding).limit(judgement.hasEndedNode() ? 0 : 1);
+                            case INTERNAL, HISTORY, ASSUMPTIONS ->
+                                    in(plan, finding).filter(firstOfClasses::contains);
+                        })
+                .toList();
     }
 
     /// One mistake violates several checks, so the first that has found a class of damage names it. Internal checks come first.
@@ -130,14 +114,14 @@ public record BugId(
         return List.copyOf(byClass.values());
     }
 
-    /// The bugs of a run that are neither this one nor its causes or likely consequences.
+    /// The bugs of a run that are neither this one nor its milder causes or consequences.
     public List<BugId> othersIn(Scenario plan, Judgement judgement) {
         boolean isIndependent = plan.roleOf(check).isIndependent();
         return allIn(plan, judgement).stream()
                 .filter(other ->
                         switch (plan.roleOf(other.check)) {
                             case NODES, TESTS, USER -> true;
-                            case PROGRESS -> false;
+                            case PROGRESS -> other.severity().isWorseThan(severity());
                             case HISTORY, ASSUMPTIONS ->
                                     isIndependent || other.severity() != severity();
                             case INTERNAL ->

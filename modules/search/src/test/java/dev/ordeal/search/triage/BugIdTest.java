@@ -161,22 +161,25 @@ final class BugIdTest {
     }
 
     @Test
-    void aMistakeInsideANodeExplainsWrongAnswersButNoLoss() {
+    void aBrokenRuleInsideANodeStandsForNoDamage() {
         Judgement judgement =
                 new Judgement(
                         List.of(
-                                violated(REGISTER, "lost write", "stale read"),
+                                violated(REGISTER, "lost write", "G2", "stale read"),
+                                violated("progress", ""),
                                 violated("invariants", "reads wait for a quorum")));
+        List<BugId> bugs = BugId.allIn(plan(), judgement);
 
-        assertThat(BugId.allIn(plan(), judgement))
+        assertThat(bugs)
                 .map(BugId::symptom)
-                .containsExactly("reads wait for a quorum", "lost write");
+                .containsExactly("lost write", "G2", "stale read", "", "reads wait for a quorum");
+        assertThat(bugs.getLast().othersIn(plan(), judgement)).isEqualTo(bugs.subList(0, 4));
         assertThat(BugId.worst(plan(), judgement)).contains(bug("lost write"));
     }
 
     private Judgement renamed(String former, String kind, Evidence... others) {
         List<Evidence> pieces = new ArrayList<>(List.of(others));
-        pieces.add(new Evidence(kind, kind, List.of()).formerly(former));
+        pieces.add(new Evidence(kind, kind, List.of()).withInitialKind(former));
         return new Judgement(
                 List.of(new Finding(REGISTER, new Verdict.Violated(kind, pieces), Map.of())));
     }

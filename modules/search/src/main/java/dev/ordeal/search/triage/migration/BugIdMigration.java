@@ -61,11 +61,12 @@ public final class BugIdMigration {
         return isOfStepFunction ? Stream.of(Diagnosis.NO_ORDER) : Stream.empty();
     }
 
-    /// Whether this was the first piece of its finding up to 0.7.0, when no other anomaly of a history got an id.
+    /// Whether this was the first piece of its finding up to 0.7.0, when no other anomaly of a history got an id. Those releases
+    /// named it by its [initial kind][Evidence#initialKind].
     private static boolean wasFirst(Finding finding, Evidence evidence) {
         List<Evidence> pieces = Symptoms.evidence(finding);
         return pieces.stream()
-                .filter(piece -> !piece.formerKind().isEmpty())
+                .filter(piece -> !piece.initialKind().isEmpty())
                 .findFirst()
                 .orElse(pieces.getFirst())
                 .equals(evidence);
@@ -78,9 +79,9 @@ public final class BugIdMigration {
         return judgement.violated().stream()
                 .filter(finding -> finding.check().equals(check))
                 .flatMap(finding -> Symptoms.evidence(finding).stream())
-                .filter(piece -> !piece.formerKind().isEmpty())
+                .filter(piece -> !piece.initialKind().isEmpty())
                 .filter(piece ->
-                        Symptoms.ofKind(check, piece.formerKind()).equals(stored.symptom()))
+                        Symptoms.ofKind(check, piece.initialKind()).equals(stored.symptom()))
                 .map(piece -> Symptoms.ofKind(check, piece.kind()))
                 .findFirst();
     }
@@ -108,7 +109,7 @@ public final class BugIdMigration {
     private static Stream<String> findFormerKind(Violation found) {
         String check = found.bug().check();
         return found.allEvidence()
-                .map(Evidence::formerKind)
+                .map(Evidence::initialKind)
                 .filter(kind -> !kind.isEmpty())
                 .map(kind -> Symptoms.ofKind(check, kind))
                 .filter(former -> !found.bug().withSymptom(former).isIn(found.judgement()));
