@@ -81,7 +81,7 @@ final class BugAccounts {
         return new Bug(members);
     }
 
-    /// A run gets its id from the first rule that a node broke, but what its clients lost afterwards matters more. Of equally bad symptoms,
+    /// A bug may begin with a rule that a node broke, but what its clients lost afterwards matters more. Of equally bad symptoms,
     /// the bug keeps the one that it is named after, with the latest run that was kept for it.
     private static Symptom findWorstSymptom(Group group) {
         Symptom own = ownSymptom(group.members().getFirst().bug());

@@ -1,6 +1,6 @@
 package dev.ordeal.cli.night;
 
-import dev.ordeal.checker.CheckRole;
+import dev.ordeal.checker.Severity;
 import dev.ordeal.results.night.Bug;
 import dev.ordeal.results.night.Night.State;
 import dev.ordeal.results.night.Sightings;
@@ -73,10 +73,13 @@ record BugGroups(Map<String, IdStatus> statuses, List<Bug> earlier) {
             List<IdStatus> members = new ArrayList<>(List.of(ungrouped.removeFirst()));
             for (int i = 0; i < members.size(); i++) {
                 IdStatus member = members.get(i);
-                List<IdStatus> related =
-                        ungrouped.stream().filter(other -> areRelated(member, other)).toList();
-                ungrouped.removeAll(related);
-                members.addAll(related);
+                for (IdStatus other : List.copyOf(ungrouped)) {
+                    if (areRelated(member, other)
+                            && members.stream().noneMatch(one -> areDifferentDamage(one, other))) {
+                        ungrouped.remove(other);
+                        members.add(other);
+                    }
+                }
             }
             members.sort(WORST_FIRST);
             groups.add(new Group(members, listSymptoms(members), null));
@@ -86,8 +89,7 @@ record BugGroups(Map<String, IdStatus> statuses, List<Bug> earlier) {
 
     /// Two ids for the same symptom differ in the faults that they need, so that symptom alone does not relate them.
     private boolean areRelated(IdStatus one, IdStatus other) {
-        if (!areAlike(one, other)
-                || areDifferentDamage(one.bug.signature(), other.bug.signature())) {
+        if (!areAlike(one, other)) {
             return false;
         }
         List<IdStatus> alike =
@@ -99,11 +101,15 @@ record BugGroups(Map<String, IdStatus> statuses, List<Bug> earlier) {
                 .anyMatch(ofOther::contains);
     }
 
-    /// Whether two ids name different classes of damage that clients have suffered. Each of those is a bug of its own.
-    static boolean areDifferentDamage(Signature one, Signature other) {
-        return one.severity() != other.severity()
-                && Stream.of(one, other)
-                        .allMatch(id -> CheckRole.ofBuiltIn(id.check()) == CheckRole.HISTORY);
+    /// Whether two ids name different classes of damage, each of which is a bug of its own. A broken rule is no damage by itself, so
+    /// it may join one of them.
+    private static boolean areDifferentDamage(IdStatus one, IdStatus other) {
+        return Stream.of(one, other)
+                        .map(id -> id.bug.signature().severity())
+                        .filter(severity -> severity != Severity.INTERNAL_RULE)
+                        .distinct()
+                        .count()
+                > 1;
     }
 
     private static boolean areAlike(IdStatus one, IdStatus other) {

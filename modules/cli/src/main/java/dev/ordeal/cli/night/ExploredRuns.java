@@ -164,7 +164,6 @@ record ExploredRuns(
                         if (signature.equals(found.signature())) {
                             triage.keepIfSmaller(turn, signature, found);
                         }
-                        triage.keepWorstSymptom(turn, signature, found.violation(), null);
                         turn.saveBugs();
                     }
                 };

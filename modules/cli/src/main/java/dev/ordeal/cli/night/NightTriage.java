@@ -12,7 +12,6 @@ import dev.ordeal.search.triage.BugId;
 import dev.ordeal.search.triage.Confirmed;
 import dev.ordeal.search.triage.SeenBugs;
 import dev.ordeal.search.triage.SeenBugs.Novelty;
-import dev.ordeal.search.triage.Shrunk;
 import dev.ordeal.search.triage.Triage;
 import dev.ordeal.search.triage.Triaged;
 import dev.ordeal.search.triage.Violation;
@@ -27,10 +26,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Triages the violated runs of a night, and keeps the smallest plan of each bug.
@@ -53,9 +50,6 @@ final class NightTriage {
     private final PrintWriter out;
     private final SeenBugs seenBugs = new SeenBugs();
 
-    /// Pairs of a bug and a symptom. One that did not repeat is not shrunk again in each later run.
-    private final Set<List<Signature>> triedSymptoms = new HashSet<>();
-
     NightTriage(Violations violations, Suite suite, Path results, PrintWriter out) {
         this.returning = new ReturningBugs(violations, suite);
         this.out = out;
@@ -74,6 +68,14 @@ final class NightTriage {
             String command)
             throws InterruptedException {
         report(turn, plan, judgement, BugId.allIn(plan, judgement), recorded, command);
+    }
+
+    /// Reports the other bugs in the run of a retest, so that the expected one accepts none of them.
+    void reportOthers(Turn turn, Confirmed found, String command) throws InterruptedException {
+        Scenario plan = found.violation().plan();
+        Judgement judgement = found.violation().judgement();
+        List<BugId> others = found.violation().bug().othersIn(plan, judgement);
+        report(turn, plan, judgement, others, found.judged(), command);
     }
 
     private void report(
@@ -97,7 +99,6 @@ final class NightTriage {
                             command,
                             List.of(plan.spec().seed()));
                     violations.addRun(signature, violation, command, recorded);
-                    keepWorstSymptom(turn, signature, violation, recorded);
                 });
     }
 
@@ -148,48 +149,12 @@ final class NightTriage {
             turn.saveBugs();
             violations.keep(signature, violation, repeats(turn, violation), recorded);
         }
-        keepWorstSymptom(turn, signature, violation, recorded);
         return known.isPresent() || returned.isPresent() ? Novelty.KNOWN : Novelty.NEW;
     }
 
     /// Returns the bug of an earlier night that a violation with an unknown id [really is][ReturningBugs].
     Optional<Signature> recognizeReturned(Turn turn, Violation violation) {
         return returning.recognize(turn, violation);
-    }
-
-    /// Shrinks a run once more, for its worst symptom. A bug is named after that symptom, but the smallest run that
-    /// breaks a rule inside a node usually ends before any client is harmed.
-    void keepWorstSymptom(
-            Turn turn, Signature signature, Violation violation, @Nullable JudgedRun recorded) {
-        List<BugId> withOwnIds = BugId.allIn(violation.plan(), violation.judgement());
-        BugId worst =
-                Violations.symptomsIn(violation).stream()
-                        .filter(bug -> !withOwnIds.contains(bug))
-                        .min(Comparator.comparing(bug -> bug.toSignature().severity()))
-                        .orElse(violation.bug());
-        if (!violations.lacksRunFor(signature, worst)
-                || !triedSymptoms.add(
-                        List.of(signature, BugGroups.symptomOf(worst.toSignature())))) {
-            return;
-        }
-        Scenario plan = violation.plan();
-        Violation whole = new Violation(worst, plan, violation.judgement());
-        if (Executor.of(plan).isDeterministic()) {
-            turn.saveBugs();
-            Triage triage = triage(turn, plan);
-            triage.confirm(
-                            triage.shrinkIfPossible(plan, worst)
-                                    .map(Shrunk::violation)
-                                    .orElse(whole))
-                    .ifPresent(run ->
-                            violations.keepSymptom(
-                                    signature,
-                                    run.violation(),
-                                    "violated again in a recorded run",
-                                    run.judged()));
-        } else if (recorded != null) {
-            violations.keepSymptom(signature, whole, "not shrunk", recorded);
-        }
     }
 
     /// Runs the plan of a bug of an earlier night. So small a plan often tests too little, which does not count against the night.
@@ -227,7 +192,6 @@ final class NightTriage {
         violations.known().counted(again, signature);
         violations.add(turn.campaign(), signature, remembered.sentence(), command, List.of());
         violations.addRun(signature, again, command, null);
-        keepWorstSymptom(turn, signature, again, null);
         // A stored bug that turns out to damage data is also reported under its new name.
         BugId stored = BugId.of(signature);
         BugId accepted = stored.accepts(bug) ? bug : stored;

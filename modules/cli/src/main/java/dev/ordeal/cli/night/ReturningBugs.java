@@ -35,10 +35,10 @@ record ReturningBugs(Violations violations, Suite suite) {
                 .findFirst();
     }
 
-    /// While a bug is open, another anomaly or class of fault is another bug. Another rule inside the nodes is not.
+    /// Another class of damage is always another bug. While a bug is open, another anomaly or class of fault is another bug. Another rule inside the nodes is not.
     private boolean mayHaveOtherId(Sightings bug, Violation found) {
         String id = bug.signature().id();
-        if (BugGroups.areDifferentDamage(bug.signature(), found.bug().toSignature())) {
+        if (bug.signature().severity() != found.bug().severity()) {
             return false;
         }
         if (bug.count().gone()) {

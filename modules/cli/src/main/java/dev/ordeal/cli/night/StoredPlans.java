@@ -7,6 +7,7 @@ import dev.ordeal.results.night.Signature;
 import dev.ordeal.search.regression.Regression;
 import dev.ordeal.search.regression.RegressionFile;
 import dev.ordeal.search.regression.Retest;
+import dev.ordeal.search.triage.Confirmed;
 import dev.ordeal.search.triage.Violation;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -64,25 +65,19 @@ record StoredPlans(Violations violations, NightTriage triage, Path results, Prin
         if (result.answer() == Retest.Answer.COULD_NOT_TELL) {
             turn.doubt(sentence);
         }
-        result.finding()
-                .ifPresent(found -> {
-                    Violation violation = found.violation();
-                    Signature signature = violations.recognize(violation).orElse(found.signature());
-                    violations.add(
-                            turn.campaign(),
-                            signature,
-                            violation.sentence(),
-                            PluginsOption.formatCommand("retest", file),
-                            List.of());
-                    violations.addRun(
-                            signature,
-                            violation,
-                            PluginsOption.formatCommand("retest", file),
-                            null);
-                    turn.saveBugs();
-                    triage.keepIfSmaller(turn, signature, found);
-                    triage.keepWorstSymptom(turn, signature, violation, found.judged());
-                });
+        if (result.finding().isPresent()) {
+            report(turn, result.finding().get(), PluginsOption.formatCommand("retest", file));
+        }
         return true;
+    }
+
+    private void report(Turn turn, Confirmed found, String command) throws InterruptedException {
+        Violation violation = found.violation();
+        Signature signature = violations.recognize(violation).orElse(found.signature());
+        violations.add(turn.campaign(), signature, violation.sentence(), command, List.of());
+        violations.addRun(signature, violation, command, null);
+        turn.saveBugs();
+        triage.keepIfSmaller(turn, signature, found);
+        triage.reportOthers(turn, found, command);
     }
 }

@@ -54,6 +54,9 @@ final class Violations {
     private final Repetitions repetitions;
     private long sightings;
 
+    /// The command of the run whose bug was last announced.
+    private String announcedCommand = "";
+
     /// @param listedIds those that the suite lists under `known`
     Violations(Progress begun, Set<String> listedIds, Path results, PrintWriter out) {
         this.earlier = begun.before();
@@ -199,36 +202,6 @@ final class Violations {
         return new Sightings.Smallest(file, repeats, story, command, report);
     }
 
-    /// Whether this symptom may give a bug its title, and no run has been kept for it or for one as severe.
-    boolean lacksRunFor(Signature signature, BugId symptom) {
-        Severity severity = symptom.toSignature().severity();
-        return severity.compareTo(signature.severity()) < 0
-                && Objects.requireNonNull(found.get(signature.id()))
-                        .worseSymptoms()
-                        .noneMatch(other ->
-                                other.smallest() != null
-                                        && other.signature().severity().compareTo(severity) <= 0);
-    }
-
-    /// Stores the smallest run in which a bug has a more severe symptom than its own.
-    void keepSymptom(Signature signature, Violation shown, String repeats, JudgedRun run) {
-        Signature name = BugGroups.symptomOf(shown.bug().toSignature());
-        Sightings.Smallest smallest =
-                store(PLANS, signature.id() + "-" + name.id(), shown.plan(), repeats, run);
-        Sightings seen = Objects.requireNonNull(found.get(signature.id()));
-        List<Symptom> symptoms = new ArrayList<>(seen.trail().symptoms());
-        symptoms.removeIf(symptom -> symptom.signature().equals(name));
-        symptoms.add(
-                new Symptom(
-                        name,
-                        Secrets.KNOWN.masked(shown.sentence()),
-                        smallest.command(),
-                        smallest.report(),
-                        smallest));
-        found.put(signature.id(), seen.with(seen.trail().showing(symptoms)));
-        addRecord(signature, shown.plan(), run);
-    }
-
     private static Optional<RunDirectory> directoryOf(@Nullable JudgedRun run) {
         return Optional.ofNullable(run)
                 .map(JudgedRun::report)
@@ -298,8 +271,12 @@ final class Violations {
             String sentence,
             String command,
             List<Long> seeds) {
-        if (!known.contains(signature.id())) {
+        // A broken rule is usually the cause of the damage that its run has just announced.
+        boolean addsNothing =
+                signature.severity() == Severity.INTERNAL_RULE && command.equals(announcedCommand);
+        if (!known.contains(signature.id()) && !addsNothing) {
             out.printf("new: %s: %s%n", signature.check(), Secrets.KNOWN.masked(sentence));
+            announcedCommand = command;
         }
         Sightings seen = once(campaign, signature, sentence, command, seeds);
         interrupted.removeIf(bug ->

@@ -9,6 +9,7 @@ import dev.ordeal.search.Try;
 import dev.ordeal.search.regression.Retest.Answer;
 import dev.ordeal.search.triage.BugId;
 import dev.ordeal.search.triage.Confirmed;
+import dev.ordeal.search.triage.Violation;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.HashSet;
 import java.util.List;
@@ -157,7 +158,11 @@ final class RetestTally {
                     Answer.STILL_THERE,
                     tries,
                     syscalls,
-                    "VIOLATED: still there, in " + where + ": " + sentence(expected),
+                    "VIOLATED: still there, in "
+                            + where
+                            + ": "
+                            + sentence(expected)
+                            + describeWorseDamage(expected.violation()),
                     Optional.of(expected));
         }
         Confirmed found = Objects.requireNonNull(other);
@@ -167,6 +172,16 @@ final class RetestTally {
                 syscalls,
                 "VIOLATED: another violation, not the expected one: " + sentence(found),
                 Optional.of(found));
+    }
+
+    /// Returns the end of the verdict that names damaged data, if the expected bug is milder than that; otherwise empty.
+    private static String describeWorseDamage(Violation found) {
+        return BugId.worst(found.plan(), found.judgement())
+                .filter(worst -> worst.severity().harmsData())
+                .filter(worst -> worst.severity().isWorseThan(found.bug().severity()))
+                .map(worst -> new Violation(worst, found.plan(), found.judgement()).sentence())
+                .map("; and worse: "::concat)
+                .orElse("");
     }
 
     private Retest.Result undecided(String why) {
