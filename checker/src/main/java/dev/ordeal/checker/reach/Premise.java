@@ -6,23 +6,23 @@ public enum Premise {
     HAS_REPLICAS("it needs three or more nodes that serve clients"),
 
     /// A requested fault can cut off or pause a minority with the leader.
-    ISOLATES_LEADER("no requested fault isolates the leader, as --faults partition does"),
+    ISOLATES_LEADER("isolates the leader", "partition"),
 
     /// The same for a minority without the leader.
-    ISOLATES_FOLLOWER("no requested fault isolates a follower, as --faults partition does"),
+    ISOLATES_FOLLOWER("isolates a follower", "partition"),
 
     /// A requested fault can cut off a minority with the leader, in both directions.
-    CUTS_LEADER("no requested fault cuts the leader off, as --faults partition does"),
+    CUTS_LEADER("cuts the leader off", "partition"),
 
     /// The same for a minority without the leader.
-    CUTS_FOLLOWER("no requested fault cuts a follower off, as --faults partition does"),
+    CUTS_FOLLOWER("cuts a follower off", "partition"),
 
-    KILLS_ALL("no requested fault kills all nodes together, as --faults kill does"),
+    KILLS_ALL("kills all nodes together", "kill"),
 
-    CUTS_ALL_POWER("no requested fault cuts the power of all nodes, as --faults power does"),
+    CUTS_ALL_POWER("cuts the power of all nodes", "power"),
 
     /// A requested fault can cut off, crash or pause a minority of the nodes.
-    TAKES_NODE_AWAY("no requested fault takes one node away, as --faults partition or kill does"),
+    TAKES_NODE_AWAY("takes one node away", "partition or kill"),
 
     /// The user has not fixed the length of the faults.
     MAY_PROLONG_STRIKES("this needs a longer fault: leave out --pace"),
@@ -77,10 +77,9 @@ public enum Premise {
     HOLDS_CHANGE(
             "no removal of a member lasted long enough: use --faults membership, without file or disk:flip"),
 
-    RESTARTS_MEMBER("no requested fault restarts a node, as --faults kill does"),
+    RESTARTS_MEMBER("restarts a node", "kill"),
 
-    TAKES_FOLLOWER_AWAY(
-            "no requested fault takes a follower away, as --faults partition or kill does"),
+    TAKES_FOLLOWER_AWAY("takes a follower away", "partition or kill"),
 
     /// The cluster can commit a removal while a further node is away.
     COMMITS_WITHOUT_NODE("three nodes cannot remove one while another is away: use --nodes 5"),
@@ -99,12 +98,11 @@ public enum Premise {
     PROMISES_SERVICE("the system does not promise it: add failover: true; in Java, failover(true)"),
 
     /// A requested fault can crash, pause or cut off a minority with the leader.
-    TAKES_LEADER_AWAY(
-            "no requested fault takes the leader away, as --faults partition or kill does"),
+    TAKES_LEADER_AWAY("takes the leader away", "partition or kill"),
 
-    CUTS_ONE_WAY("no requested fault cuts one direction, as --faults partition:one-way does"),
+    CUTS_ONE_WAY("cuts one direction", "partition:one-way"),
 
-    LEAVES_BRIDGE("no requested fault leaves a bridge, as --faults partition:bridge does"),
+    LEAVES_BRIDGE("leaves a bridge", "partition:bridge"),
 
     /// No strike may have left a node without its data, its vote or a working disk.
     KEEPS_NODES_INTACT(
@@ -158,9 +156,25 @@ public enum Premise {
     RESTARTS_AFTER_SNAPSHOT("no node was read after a snapshot and a restart");
 
     private final String whyNot;
+    private final String remedy;
 
     Premise(String whyNot) {
         this.whyNot = whyNot;
+        remedy = whyNot;
+    }
+
+    /// A premise that only needs a fault.
+    ///
+    /// @param effect what that fault does
+    /// @param faults the entries of `--faults` that do it
+    Premise(String effect, String faults) {
+        whyNot = "no requested fault %s, as --faults %s does".formatted(effect, faults);
+        remedy = "add --faults " + faults;
+    }
+
+    /// The option that meets it, or else why it is not met.
+    public String remedy() {
+        return remedy;
     }
 
     /// Says why a mistake was not tested if this premise does not hold.

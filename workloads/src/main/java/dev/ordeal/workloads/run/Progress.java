@@ -60,15 +60,19 @@ public record Progress(
         return stage.phase;
     }
 
-    /// Returns one line for the user.
+    /// Returns the state and the error in one line, which a simulated process sends to the one that shows it.
     public String inWords() {
+        return describeState() + error.map(ERROR_MARK::concat).orElse("");
+    }
+
+    /// Returns one line for the user, without the error.
+    public String describeState() {
         return stage.describe()
                 + "  ok %s  failed %s  unknown %s"
                         .formatted(counts.ok, counts.failed, counts.unknown)
                 + leader.map("  leader "::concat).orElse("")
                 + fault.map(SEPARATOR::concat).orElse("")
-                + violation.map(Progress::when).orElse("")
-                + error.map(ERROR_MARK::concat).orElse("");
+                + violation.map(Progress::when).orElse("");
     }
 
     private static String when(ViolationSeen violation) {

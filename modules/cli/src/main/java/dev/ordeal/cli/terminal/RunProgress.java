@@ -7,7 +7,9 @@ import dev.ordeal.results.record.Secrets;
 import dev.ordeal.workloads.run.Progress;
 import dev.ordeal.workloads.run.Runner;
 import java.io.PrintWriter;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Shows the [Progress] of one run. A terminal gets one line that is updated, and a log gets [the lines that say something new][LogThrottle].
@@ -26,19 +28,22 @@ public final class RunProgress implements AutoCloseable {
         this.notes = notes;
     }
 
-    /// Shows a [line of progress][Progress#inWords] if it is due.
-    public synchronized void show(String state) {
+    /// Shows a line that has come [as text][Progress#inWords] from another process, if it is due.
+    public void show(String text) {
+        String[] parts = Secrets.KNOWN.masked(text).split(Progress.ERROR_MARK, 2);
+        show(parts[0], Stream.of(parts).skip(1).findFirst());
+    }
+
+    private synchronized void show(String state, Optional<String> error) {
         if (isClosed) {
             return;
         }
-        String[] parts = Secrets.KNOWN.masked(state).split(Progress.ERROR_MARK, 2);
-        if (parts.length > 1) {
-            throttle.admitError(parts[1]).ifPresent(notes);
-        }
+        error.map(Secrets.KNOWN::masked).flatMap(throttle::admitError).ifPresent(notes);
+        String masked = Secrets.KNOWN.masked(state);
         if (Output.isTerminal()) {
-            line.printIfDue(parts[0]);
-        } else if (throttle.admits(parts[0], System.nanoTime())) {
-            line.print(parts[0]);
+            line.printIfDue(masked);
+        } else if (throttle.admits(masked, System.nanoTime())) {
+            line.print(masked);
         }
     }
 
@@ -70,18 +75,19 @@ public final class RunProgress implements AutoCloseable {
                     scheduler.after(
                             POLL_NANOS,
                             () -> {
-                                show(describeRun());
+                                showRun();
                                 scheduleNext();
                             });
         }
 
-        private String describeRun() {
+        private void showRun() {
             if (runner.isPreparingImages()) {
-                return "preparing the nodes' image, %s so far"
-                        .formatted(Wait.formatTime(scheduler.nanos() - beganNanos));
+                String time = Wait.formatTime(scheduler.nanos() - beganNanos);
+                show("preparing the nodes' image, %s so far".formatted(time), Optional.empty());
+            } else {
+                Progress progress = runner.progress();
+                show(progress.describeState(), progress.error().filter(_ -> showsErrors));
             }
-            String state = runner.progress().inWords();
-            return showsErrors ? state : state.split(Progress.ERROR_MARK, 2)[0];
         }
 
         void stop() {

@@ -32,7 +32,11 @@ public record MistakeTable(List<Row> rows) {
     public record Row(
             String sign, String mistake, String result, String remedy, boolean isLeftOut) {
         Row(String sign, String mistake, String result) {
-            this(sign, mistake, result, result.replaceFirst("^not tested: ", ""), false);
+            this(sign, mistake, result, result, false);
+        }
+
+        static Row ofUntested(String mistake, String whyNot) {
+            return new Row("–", mistake, "not tested: " + whyNot, whyNot, false);
         }
 
         boolean isTested() {
@@ -86,13 +90,8 @@ public record MistakeTable(List<Row> rows) {
                 (tested.isPartlyTested() ? "only partly tested: " : "not tested: ")
                         + whyNot
                         + (advice.isEmpty() ? "" : ": " + advice),
-                advice.isEmpty() ? shorten(whyNot) : advice,
+                advice.isEmpty() ? tested.unmet().remedy() : advice,
                 tested.isLeftOut());
-    }
-
-    /// Reduces a reason that names the missing fault to the option that adds it.
-    private static String shorten(String whyNot) {
-        return whyNot.replaceFirst("^no requested fault .*, as (--faults .+) does$", "add $1");
     }
 
     /// The row of a check that compares the nodes with each other, and counts that by itself.
@@ -108,12 +107,11 @@ public record MistakeTable(List<Row> rows) {
         }
         if (finding.isNotExercised() || (isAboutLogs && compared.count(Compared.Unit.NODE) < 2)) {
             return Optional.of(
-                    new Row(
-                            "–",
+                    Row.ofUntested(
                             mistake,
                             isAboutLogs
-                                    ? "not tested: it needs two or more nodes"
-                                    : "not tested: there was only one election"));
+                                    ? "it needs two or more nodes"
+                                    : "there was only one election"));
         }
         return Optional.of(
                 new Row(

@@ -73,10 +73,12 @@ public record Timeline(
     /// @param where in words: which links were cut, which nodes were killed
     /// @param effective the result of the probe; null if there was none
     /// @param evidence the text of the first probes
+    /// @param isAdded whether Ordeal has added it for a probe
     /// @param skipped why it was not struck; null if it was
     public record Strike(
             int id,
             String fault,
+            @JsonIgnore boolean isAdded,
             @JsonIgnore String kind,
             @JsonIgnore String variant,
             @JsonIgnore StrikeEffects effects,
@@ -146,13 +148,13 @@ public record Timeline(
         /// Its number on the pages, such as `3`. The ids of the strikes that Ordeal adds begin above 1,000; they are shown as `+4`.
         @JsonProperty
         public String mark() {
-            return fault.endsWith(ADDED) ? "+" + id % 1_000 : String.valueOf(id);
+            return isAdded ? "+" + id % 1_000 : String.valueOf(id);
         }
 
         /// Its name in sentences, such as `fault 3` or `extra fault 4`.
         @JsonProperty
         public String label() {
-            return fault.endsWith(ADDED) ? "extra fault " + id % 1_000 : "fault " + id;
+            return isAdded ? "extra fault " + id % 1_000 : "fault " + id;
         }
 
         public String begins() {
@@ -382,6 +384,7 @@ public record Timeline(
         return new Strike(
                 fault.id(),
                 fault.isForProbe() ? fault.fault() + ADDED : fault.fault(),
+                fault.isForProbe(),
                 fault.kind(),
                 fault.variant(),
                 effects,

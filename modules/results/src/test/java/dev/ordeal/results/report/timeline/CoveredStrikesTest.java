@@ -51,6 +51,7 @@ final class CoveredStrikesTest {
         return new Timeline.Strike(
                 id,
                 kind,
+                /* isAdded= */ false,
                 kind,
                 "",
                 StrikeEffects.parse(EffectsMigration.findEffects(kind, "", false)),
