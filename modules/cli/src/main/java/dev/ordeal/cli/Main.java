@@ -30,6 +30,7 @@ import dev.ordeal.cli.terminal.BinaryOutput;
 import dev.ordeal.cli.terminal.CommandSource;
 import dev.ordeal.cli.terminal.Durations;
 import dev.ordeal.cli.terminal.EndsProcess;
+import dev.ordeal.cli.terminal.KeepOption;
 import dev.ordeal.cli.terminal.Output;
 import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.cli.terminal.WrongArgument;
@@ -259,7 +260,7 @@ public final class Main implements BinaryOutput {
         // Some file systems round the time of a file down.
         Instant start = Instant.now().minusSeconds(2);
         try {
-            return new CommandLine.RunLast().execute(whole);
+            return KeepOption.applyDuring(last, () -> new CommandLine.RunLast().execute(whole));
         } catch (Error e) {
             // picocli handles only exceptions, and Java would end with 1, which means violated.
             throw new ExecutionException(command, e.toString(), e);

@@ -6,10 +6,12 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.ClusterSetup;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Incidents;
 import dev.ordeal.nemesis.cluster.LinkTrouble;
 import dev.ordeal.nemesis.cluster.NodeHost.Life;
+import dev.ordeal.nemesis.cluster.ToolLog;
 import dev.ordeal.nemesis.cluster.live.PublishedHost;
 import dev.ordeal.nemesis.docker.ContainerEngine;
 import dev.ordeal.nemesis.docker.ContainerFaults;
@@ -23,6 +25,7 @@ import dev.ordeal.nemesis.system.Attached.Ability;
 import dev.ordeal.nemesis.system.DataFiles;
 import dev.ordeal.nemesis.system.DefinesFaults;
 import dev.ordeal.nemesis.system.EngineRestarts.Handover;
+import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.WallClocks;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,6 +63,8 @@ final class AttachedHost extends PublishedHost<String> {
 
     /// Each log as it was last fetched.
     private final Map<NodeId, String> lastLogs = new ConcurrentHashMap<>();
+
+    private final Map<NodeId, List<Launch>> containerLaunches = new ConcurrentHashMap<>();
 
     /// Null unless the nodes are containers.
     private final @Nullable ContainerEngine engine;
@@ -112,8 +117,19 @@ final class AttachedHost extends PublishedHost<String> {
         }
         try {
             system.begin(spec.notes());
+            if (engine != null) {
+                noteKernel(engine);
+            }
         } catch (IOException e) {
             throw new ClusterException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    private void noteKernel(ContainerEngine own) {
+        try {
+            versions.put("the kernel of the Docker engine", own.kernel());
+        } catch (IOException e) {
+            new ToolLog(AttachedHost.class).warn("the engine's kernel is not recorded", e);
         }
     }
 
@@ -174,10 +190,20 @@ final class AttachedHost extends PublishedHost<String> {
         if (containers != null) {
             containers.started(
                     node, commands.ask("ps", () -> ((InContainers) system).container(node)));
-            containers
-                    .findImage(node)
-                    .ifPresent(image -> versions.put("the image of " + node, image));
+            containers.findFirstInspection(node).ifPresent(found -> noteSetup(node, found));
         }
+    }
+
+    /// Keeps a container's image and command for the record. Its variables are left out, because it may belong to somebody else.
+    private void noteSetup(NodeId node, ContainerEngine.Inspection container) {
+        versions.put("the image of " + node, container.image());
+        spec.secrets().forSettings().ifPresent(sink -> sink.addCommand(container.command()));
+        containerLaunches.put(node, List.of(Launch.of(container.command())));
+    }
+
+    @Override
+    public ClusterSetup describeSetup() {
+        return new ClusterSetup(Map.copyOf(containerLaunches), Map.copyOf(versions), Set.of());
     }
 
     @Override

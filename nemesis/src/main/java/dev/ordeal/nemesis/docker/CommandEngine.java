@@ -69,6 +69,11 @@ final class CommandEngine implements ContainerEngine {
     }
 
     @Override
+    public String kernel() throws IOException {
+        return result("version", "--format", "{{.Server.KernelVersion}}");
+    }
+
+    @Override
     public void makeImage(String name, HelperProgram helper) throws IOException {
         if (!result("images", "--quiet", name).isEmpty()) {
             return;
@@ -89,9 +94,12 @@ final class CommandEngine implements ContainerEngine {
                         + "|{{.State.Paused}}|{{.State.StartedAt}}|{{.State.OOMKilled}}|{{.HostConfig.Memory}}"
                         + "|{{.Config.Image}} ({{.Image}})"
                         + "{{range $name, $network := .NetworkSettings.Networks}}|{{$name}}"
-                        + "|{{$network.IPAddress}}|{{$network.GlobalIPv6Address}}{{end}}";
+                        + "|{{$network.IPAddress}}|{{$network.GlobalIPv6Address}}{{end}}"
+                        + "{{println}}[{{json .Path}}{{range .Args}},{{json .}}{{end}}]";
+        List<String> lines = inspect(container, format).lines().toList();
+        List<String> command = List.of(JSON.readValue(lines.getLast(), String[].class));
         // Docker 29 has words for a missing address.
-        String[] fields = inspect(container, format).replace("invalid IP", "").split("\\|", -1);
+        String[] fields = lines.getFirst().replace("invalid IP", "").split("\\|", -1);
         Map<String, String> ipv4 = new TreeMap<>();
         Map<String, String> ipv6 = new TreeMap<>();
         for (int i = 9; i + 2 < fields.length; i += 3) {
@@ -106,7 +114,7 @@ final class CommandEngine implements ContainerEngine {
                         ContainerEngine.parseTime(fields[5]),
                         Boolean.parseBoolean(fields[6]),
                         !fields[7].equals("0"));
-        return Inspection.of(state, fields[8], fields[0], fields[1], ipv4, ipv6);
+        return Inspection.of(state, fields[8], command, fields[0], fields[1], ipv4, ipv6);
     }
 
     private String inspect(String container, String format) throws IOException {

@@ -61,11 +61,13 @@ public interface ContainerEngine {
     /// The state and the namespaces of a container.
     ///
     /// @param image its name, with the id that tells two builds of one tag apart
+    /// @param command its entry point with all arguments
     /// @param pidMode empty if it has a PID namespace of its own
     /// @param addresses its address on each network; one of IPv6 only where it has no other
     record Inspection(
             State state,
             String image,
+            List<String> command,
             String pidMode,
             String networkMode,
             SortedMap<String, String> addresses,
@@ -74,6 +76,7 @@ public interface ContainerEngine {
         static Inspection of(
                 State state,
                 String image,
+                List<String> command,
                 String pidMode,
                 String networkMode,
                 Map<String, String> ipv4,
@@ -85,6 +88,7 @@ public interface ContainerEngine {
             return new Inspection(
                     state,
                     image,
+                    command,
                     pidMode,
                     networkMode,
                     addresses,
@@ -109,6 +113,9 @@ public interface ContainerEngine {
 
     /// The engine's processor: `amd64`.
     String architecture() throws IOException;
+
+    /// The version of the kernel on which its containers run.
+    String kernel() throws IOException;
 
     /// Makes an image that has only the helper, unless there is one with this name.
     void makeImage(String name, HelperProgram helper) throws IOException;

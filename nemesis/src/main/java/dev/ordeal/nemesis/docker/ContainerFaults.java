@@ -58,7 +58,7 @@ public final class ContainerFaults implements AutoCloseable {
     private final DisturbanceWatch disturbances;
     private final ShiftedClocks clocks = new ShiftedClocks();
     private final Map<NodeId, Node> nodes = new ConcurrentSkipListMap<>();
-    private final Map<NodeId, String> firstImages = new ConcurrentSkipListMap<>();
+    private final Map<NodeId, Inspection> firstInspections = new ConcurrentSkipListMap<>();
     private final AtomicInteger nodeCount = new AtomicInteger();
 
     private final HelperLinks links = new HelperLinks(this::findEnds);
@@ -146,9 +146,9 @@ public final class ContainerFaults implements AutoCloseable {
         }
     }
 
-    /// Returns the image from which a node's container was first started; empty if it could not be inspected.
-    public Optional<String> findImage(NodeId id) {
-        return Optional.ofNullable(firstImages.get(id));
+    /// Returns a node's container as it was first started; empty if it could not be inspected.
+    public Optional<Inspection> findFirstInspection(NodeId id) {
+        return Optional.ofNullable(firstInspections.get(id));
     }
 
     public ShiftedClocks clocks() {
@@ -187,7 +187,7 @@ public final class ContainerFaults implements AutoCloseable {
                 Inspection found = engine.inspect(container);
                 node.started = found.state();
                 node.isDown = false;
-                firstImages.putIfAbsent(id, found.image());
+                firstInspections.putIfAbsent(id, found);
                 disturbances.noteStarted(id, found);
                 takeOver(node, ContainerAddresses.assigned(found.addresses()));
                 provideHelper(id, node, found);

@@ -39,6 +39,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// The engine that a client of docker-java reaches. Deadlines come from a [GuardedClient].
 record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
@@ -68,6 +69,11 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
     @Override
     public String architecture() throws IOException {
         return call(() -> docker.versionCmd().exec().getArch());
+    }
+
+    @Override
+    public String kernel() throws IOException {
+        return call(() -> String.valueOf(docker.versionCmd().exec().getKernelVersion()));
     }
 
     @Override
@@ -131,6 +137,7 @@ record DockerJavaEngine(DockerClient docker) implements ContainerEngine {
                         Boolean.TRUE.equals(state.getOOMKilled()),
                         Objects.requireNonNullElse(host.getMemory(), 0L) > 0),
                 "%s (%s)".formatted(found.getConfig().getImage(), found.getImageId()),
+                Stream.concat(Stream.of(found.getPath()), Stream.of(found.getArgs())).toList(),
                 Objects.toString(host.getPidMode(), ""),
                 Objects.toString(host.getNetworkMode(), ""),
                 ipv4,

@@ -7,14 +7,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.github.dockerjava.api.model.AuthConfig;
 import com.github.dockerjava.core.DefaultDockerClientConfig;
+import dev.ordeal.nemesis.cluster.Sha256;
 import dev.ordeal.nemesis.cluster.ToolLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -55,7 +53,7 @@ record DockerSettings(Path directory, String context) {
     }
 
     private void applyContext(String name, DefaultDockerClientConfig.Builder builder) {
-        String id = hash(name);
+        String id = Sha256.ofText(name);
         JsonNode host =
                 read(directory.resolve("contexts", "meta", id, "meta.json"))
                         .at("/Endpoints/docker/Host");
@@ -102,13 +100,4 @@ record DockerSettings(Path directory, String context) {
         }
     }
 
-    /// Returns the name of the directories of a context.
-    private static String hash(String name) {
-        try {
-            return HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(name.getBytes(UTF_8)));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
-    }
 }

@@ -14,6 +14,7 @@ import com.github.dockerjava.api.model.BuildResponseItem;
 import com.github.dockerjava.api.model.ContainerConfig;
 import com.github.dockerjava.api.model.Image;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.Sha256;
 import dev.ordeal.nemesis.cluster.ToolLog;
 import dev.ordeal.nemesis.system.ContainerImage;
 import dev.ordeal.nemesis.system.LendsJava;
@@ -24,7 +25,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -290,7 +290,7 @@ record NodeImage(String name) {
 
     private static String hash(Path folder, String more) {
         try (Stream<Path> files = Files.walk(folder)) {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
+            MessageDigest digest = Sha256.newDigest();
             for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
                 digest.update(("\n" + folder.relativize(file) + "\n").getBytes(UTF_8));
                 try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
@@ -301,8 +301,6 @@ record NodeImage(String name) {
             return HexFormat.of().formatHex(digest.digest(), 0, 8);
         } catch (IOException e) {
             throw new ClusterException("cannot read " + folder + ": " + e, e);
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
         }
     }
 }

@@ -3,21 +3,11 @@ package dev.ordeal.workloads.execute;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.Scenario;
-import java.util.Optional;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.DoubleAccumulator;
-import org.jspecify.annotations.Nullable;
 
 /// Ends a run in virtual time that makes no headway, for example because a node spins. It counts CPU time, so that a busy machine does not
 /// end a healthy run. The limits are multiples of the plan's start timeout, which is how a user raises them.
-final class CpuLimit implements AutoCloseable {
-    static final ScheduledExecutorService TIMER =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("cpu-limit").factory());
-
+final class CpuLimit extends CpuWatch {
     /// A deadlock uses no CPU, so this share of the elapsed time counts, too.
     private static final double ELAPSED_SHARE = 0.05;
 
@@ -31,14 +21,11 @@ final class CpuLimit implements AutoCloseable {
     private static final DoubleAccumulator HEALTHY_STALL_SECONDS =
             new DoubleAccumulator(Math::max, -1);
 
-    private final SimulatedJvm jvm;
-
     /// Whether the JVM has loaded the tool already, which stalls its first run.
     private final boolean isWarm;
 
     private double maxStallSeconds;
     private final double maxSeconds;
-    private @Nullable Future<?> ticks;
 
     private double lastCpuSeconds = Double.POSITIVE_INFINITY;
     private long lastVirtualNanos = -1;
@@ -50,10 +37,8 @@ final class CpuLimit implements AutoCloseable {
 
     private double longestStallSeconds;
 
-    private @Nullable String whyExceeded;
-
     private CpuLimit(SimulatedJvm jvm, Scenario plan) {
-        this.jvm = jvm;
+        super(jvm);
         isWarm = !jvm.isNew();
         long timeoutSeconds =
                 Math.max(
@@ -74,9 +59,7 @@ final class CpuLimit implements AutoCloseable {
     /// Watches the next run of this JVM until it is closed.
     static CpuLimit watch(SimulatedJvm jvm, Scenario plan) {
         CpuLimit limit = new CpuLimit(jvm, plan);
-        synchronized (limit) {
-            limit.ticks = TIMER.scheduleWithFixedDelay(limit::tick, 1, 1, TimeUnit.SECONDS);
-        }
+        limit.start(1);
         return limit;
     }
 
@@ -98,14 +81,9 @@ final class CpuLimit implements AutoCloseable {
         }
     }
 
-    synchronized Optional<String> whyExceeded() {
-        return Optional.ofNullable(whyExceeded);
-    }
+    @Override
+    void tick() {
 
-    private synchronized void tick() {
-        if (ticks == null) {
-            return;
-        }
         long virtualNanos = jvm.virtualNanos();
         boolean hasAdvanced = virtualNanos != lastVirtualNanos;
         lastVirtualNanos = virtualNanos;
@@ -136,21 +114,6 @@ final class CpuLimit implements AutoCloseable {
             exceed("virtual time stood still for %s s of CPU", longestStallSeconds);
         } else if (usedSeconds > maxSeconds) {
             exceed("the run did not end within %s s of CPU", usedSeconds);
-        }
-    }
-
-    private void exceed(String what, double seconds) {
-        whyExceeded =
-                what.formatted(Math.round(seconds))
-                        + ": a node may be spinning. If the system is only slow, raise --start-timeout";
-        jvm.kill();
-    }
-
-    @Override
-    public synchronized void close() {
-        if (ticks != null) {
-            ticks.cancel(false);
-            ticks = null;
         }
     }
 }

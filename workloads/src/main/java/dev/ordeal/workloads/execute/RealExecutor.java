@@ -7,6 +7,7 @@ import dev.ordeal.checker.history.Incident;
 import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.EventLoop;
+import dev.ordeal.nemesis.cluster.KeptData;
 import dev.ordeal.nemesis.cluster.SuspensionWatch;
 import dev.ordeal.nemesis.cluster.ToolLog;
 import dev.ordeal.results.record.Folders;
@@ -65,7 +66,7 @@ record RealExecutor(Cancellation cancellation) implements Executor {
             long originNanos = loop.nanos();
             session.writeFacts(originNanos);
             Cluster cluster = session.createCluster(loop);
-            if (!session.options().output().keepsAllData()) {
+            if (!KeptData.keepsAll()) {
                 cluster.limitKeptData();
             }
             Cancellation.Registration hurry = cancellation.onCancel(cluster::hurry);
@@ -77,8 +78,7 @@ record RealExecutor(Cancellation cancellation) implements Executor {
                     closeCluster(cluster, session);
                 }
             }
-            SetupRecorder.write(
-                    session.directory(), session.plan().spec(), cluster.describeSetup());
+            SetupRecorder.write(session.directory(), session.plan(), cluster.describeSetup());
             RecordDigests.write(session.directory());
             return new UpgradeControls(session, cancellation)
                     .addTo(new SessionJudge(session, cancellation).judge());

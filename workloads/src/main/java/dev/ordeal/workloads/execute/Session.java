@@ -8,6 +8,7 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.Drive;
 import dev.ordeal.nemesis.cluster.EventLoop;
+import dev.ordeal.nemesis.cluster.KeptData;
 import dev.ordeal.nemesis.cluster.ToolLog;
 import dev.ordeal.nemesis.system.TestedSystem;
 import dev.ordeal.results.record.QuotedSecrets;
@@ -22,6 +23,7 @@ import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.Runner;
+import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import dev.ordeal.workloads.session.JudgedRun;
 import dev.ordeal.workloads.session.LiveClusters;
@@ -165,8 +167,15 @@ public final class Session {
             RunOrigin.descriptionOf(scenario.spec())
                     .ifPresent(description -> ProjectCopy.keep(directory, description));
         }
-        if (!options.output().keepsAllData()) {
+        if (!KeptData.keepsAll()) {
             NodeDataLimit.apply(directory).filter(_ -> isViolated).ifPresent(this::note);
+        }
+    }
+
+    /// Deletes the data of the nodes after a valid run, unless the user keeps it.
+    public void dropDataIfValid(JudgedRun judged) {
+        if (judged.exitCode() == ExitCode.VALID.number() && !KeptData.keepsAll()) {
+            directory.deleteNodeData();
         }
     }
 

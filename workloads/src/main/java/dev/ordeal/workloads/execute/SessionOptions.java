@@ -34,8 +34,7 @@ public record SessionOptions(Purpose purpose, Setup setup, Output output, Listen
                     new Output(
                             directory -> Program.command("replay", directory.plan()),
                             /* writesReports= */ true,
-                            /* updatesSite= */ true,
-                            /* keepsAllData= */ false),
+                            /* updatesSite= */ true),
                     new Listeners(note -> {}, line -> {}, (time, runner) -> () -> {}));
 
     /// What the run is for.
@@ -67,8 +66,7 @@ public record SessionOptions(Purpose purpose, Setup setup, Output output, Listen
     public record Output(
             Function<RunDirectory, String> repeatCommand,
             boolean writesReports,
-            boolean updatesSite,
-            boolean keepsAllData) {}
+            boolean updatesSite) {}
 
     /// Who hears of the run while it lasts. They may be called on any thread.
     ///
@@ -161,26 +159,17 @@ public record SessionOptions(Purpose purpose, Setup setup, Output output, Listen
 
     /// The same for a command line that depends on the directory of the run.
     public SessionOptions repeatedBy(Function<RunDirectory, String> command) {
-        return with(
-                new Output(command, output.writesReports, output.updatesSite, output.keepsAllData));
+        return with(new Output(command, output.writesReports, output.updatesSite));
     }
 
     /// Leaves the site of all runs to the caller. Updating it takes longer with each run, so a caller with many runs does it less often.
     public SessionOptions unlisted() {
-        return with(
-                new Output(output.repeatCommand, output.writesReports, false, output.keepsAllData));
+        return with(new Output(output.repeatCommand, output.writesReports, false));
     }
 
     /// For a record of which only copies are reported. A report of a large application can take a minute.
     public SessionOptions withoutReports() {
-        return with(new Output(output.repeatCommand, false, false, output.keepsAllData));
-    }
-
-    /// Says whether the record keeps the nodes' data whatever its size.
-    public SessionOptions keepingAllData(boolean keepsAll) {
-        return with(
-                new Output(
-                        output.repeatCommand, output.writesReports, output.updatesSite, keepsAll));
+        return with(new Output(output.repeatCommand, false, false));
     }
 
     public SessionOptions withNotes(Consumer<String> reader) {

@@ -118,7 +118,7 @@ public record SimulatedExecutor(Cancellation cancellation) implements Executor {
                     runner -> carryOut(session.plan().spec(), runner, time, directory::publish));
         }
         RunInputs.write(directory, session.plan());
-        SetupRecorder.write(directory, session.plan().spec(), ClusterSetup.NONE);
+        SetupRecorder.write(directory, session.plan(), ClusterSetup.NONE);
         RecordDigests.write(directory);
         return new SessionJudge(session, new Cancellation()).judge();
     }

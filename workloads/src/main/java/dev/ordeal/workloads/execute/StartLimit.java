@@ -4,35 +4,28 @@ import dev.ordeal.nemesis.cluster.supervision.StartPatience;
 import dev.ordeal.workloads.plan.Scenario;
 import java.io.File;
 import java.nio.file.Files;
-import java.util.Optional;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /// Ends a run in virtual time whose nodes use CPU time without getting ready. The start timeout counts virtual time, which hardly passes
 /// while a program is busy. So this class applies the timeout to CPU time too: nodes get one interval after the run last wrote
 /// something, and at most [StartPatience#MAX_INTERVALS] intervals in all.
-final class StartLimit implements AutoCloseable {
+final class StartLimit extends CpuWatch {
     /// A start costs more in the simulation than on Linux, so a shorter timeout does not lower the interval any further.
     private static final long MIN_SECONDS = 30;
 
     /// Measuring the CPU time of the nodes reads all of `/proc`, and most starts are over before the first tick.
     private static final long TICK_SECONDS = 3;
 
-    private final SimulatedJvm jvm;
     private final double intervalSeconds;
-    private @Nullable Future<?> ticks;
 
     /// The CPU time at which the current wait for nodes was first seen; NaN if none is awaited.
     private double waitBeganSeconds = Double.NaN;
 
     private double lastWriteSeconds;
     private long writtenBytes;
-    private @Nullable String whyExceeded;
 
     private StartLimit(SimulatedJvm jvm, Scenario plan) {
-        this.jvm = jvm;
+        super(jvm);
         intervalSeconds =
                 Math.max(plan.rules().waits().startTimeout().toSeconds(), MIN_SECONDS)
                         * Math.max(1, plan.spec().nodes() / 3.0);
@@ -41,20 +34,13 @@ final class StartLimit implements AutoCloseable {
     /// Watches the next run of this JVM until it is closed.
     static StartLimit watch(SimulatedJvm jvm, Scenario plan) {
         StartLimit limit = new StartLimit(jvm, plan);
-        synchronized (limit) {
-            limit.ticks =
-                    CpuLimit.TIMER.scheduleWithFixedDelay(
-                            limit::tick, TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
-        }
+        limit.start(TICK_SECONDS);
         return limit;
     }
 
-    synchronized Optional<String> whyExceeded() {
-        return Optional.ofNullable(whyExceeded);
-    }
-
-    private synchronized void tick() {
-        if (ticks == null || !jvm.awaitsNodes()) {
+    @Override
+    void tick() {
+        if (!jvm.awaitsNodes()) {
             waitBeganSeconds = Double.NaN;
             return;
         }
@@ -72,10 +58,7 @@ final class StartLimit implements AutoCloseable {
         double usedSeconds = cpuSeconds - waitBeganSeconds;
         if (cpuSeconds - lastWriteSeconds > intervalSeconds
                 || usedSeconds > StartPatience.MAX_INTERVALS * intervalSeconds) {
-            whyExceeded =
-                    "the nodes were not ready after %s s of CPU: a node may be spinning. If the system is only slow, raise --start-timeout"
-                            .formatted(Math.round(usedSeconds));
-            jvm.kill();
+            exceed("the nodes were not ready after %s s of CPU", usedSeconds);
         }
     }
 
@@ -85,13 +68,5 @@ final class StartLimit implements AutoCloseable {
         return children == null
                 ? file.length()
                 : Stream.of(children).mapToLong(StartLimit::sumBytes).sum();
-    }
-
-    @Override
-    public synchronized void close() {
-        if (ticks != null) {
-            ticks.cancel(false);
-            ticks = null;
-        }
     }
 }

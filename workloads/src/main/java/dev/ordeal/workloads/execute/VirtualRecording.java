@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,9 @@ final class VirtualRecording {
     /// The note on why the plan has a longer pause than at first, if it has.
     private List<String> lateWork = List.of();
 
+    /// A cluster like the one in the simulated process. It tells which faults are possible, and how the nodes start.
+    private @Nullable Cluster neverStarted;
+
     /// The new process of a repetition; null for other runs.
     private @Nullable SimulatedJvm ownJvm;
 
@@ -57,9 +61,14 @@ final class VirtualRecording {
             LinuxCluster.requireMachine(); // Before there is a record: no seed is to blame.
         }
         session.writeFacts(0);
-        try (Cluster neverStarted = session.createCluster(new EventLoop())) {
-            session.adaptAndStorePlan(neverStarted, 0);
+        try (Cluster cluster = session.createCluster(new EventLoop())) {
+            neverStarted = cluster;
+            session.adaptAndStorePlan(cluster, 0);
+            return runSeries();
         }
+    }
+
+    private JudgedRun runSeries() {
         RunSeries series = new RunSeries(session.plan());
         session.replan(series.current());
         if (!purpose.isTentative()) {
@@ -130,14 +139,10 @@ final class VirtualRecording {
         if (debugger == null) {
             jvm.reportTo(session::showProgress);
         }
-        // In a single run only the starts have a limit: its user sees the progress of the rest.
-        CpuLimit limit = purpose.isOfSearch() ? CpuLimit.watch(jvm, plan) : null;
-        StartLimit startLimit =
-                limit == null && debugger == null ? StartLimit.watch(jvm, plan) : null;
+        CpuWatch limit = watchCpu(jvm, plan);
         Cancellation.Registration stop = cancellation.onCancel(jvm::kill);
         SimulatedJvm.Result result;
         try (limit;
-                startLimit;
                 stop) {
             session.keepTrace(null);
             result =
@@ -146,12 +151,7 @@ final class VirtualRecording {
                             : jvm.run(plan, directory, null);
         } catch (ClusterException e) {
             if (jvm.awaitExitIfKilled()) {
-                Optional<String> why =
-                        Optional.ofNullable(limit)
-                                .flatMap(CpuLimit::whyExceeded)
-                                .or(() ->
-                                        Optional.ofNullable(startLimit)
-                                                .flatMap(StartLimit::whyExceeded));
+                Optional<String> why = Optional.ofNullable(limit).flatMap(CpuWatch::whyExceeded);
                 if (!jvm.cut(directory)) {
                     throw new ClusterException(
                             why.orElse("interrupted before the first node had started"), e);
@@ -188,6 +188,14 @@ final class VirtualRecording {
         RunInputs.write(directory, plan);
         writeNotes(List.of());
         return new RepeatedRun(plan, result, isNew);
+    }
+
+    /// Limits the CPU time of a run. In a single run only the starts have a limit, because its user sees the progress of the rest.
+    private @Nullable CpuWatch watchCpu(SimulatedJvm jvm, Scenario plan) {
+        if (purpose.isOfSearch()) {
+            return CpuLimit.watch(jvm, plan);
+        }
+        return debugger == null ? StartLimit.watch(jvm, plan) : null;
     }
 
     /// A violation counts only if the same seed gives it again: otherwise something decided that no seed does. Until then its record
@@ -250,9 +258,8 @@ final class VirtualRecording {
 
     private JudgedRun judge() {
         CleanStartRun.discardEarlier(directory);
-        try (Cluster neverStarted = session.createCluster(new EventLoop())) {
-            SetupRecorder.write(directory, session.plan().spec(), neverStarted.describeSetup());
-        }
+        SetupRecorder.write(
+                directory, session.plan(), Objects.requireNonNull(neverStarted).describeSetup());
         RecordDigests.write(directory);
         return new SessionJudge(session, cancellation).judge();
     }

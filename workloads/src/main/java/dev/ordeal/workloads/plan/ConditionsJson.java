@@ -9,6 +9,9 @@ import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.nemesis.simulated.Tuning;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Writes and reads the conditions in a plan: the settings of the simulator and those of the system, each under its own name.
@@ -18,6 +21,26 @@ final class ConditionsJson {
     static ObjectNode tree(Conditions conditions) {
         ObjectNode tree = PlanJson.JSON.valueToTree(conditions);
         return tree.setAll((ObjectNode) tree.remove(TUNING));
+    }
+
+    /// Returns a line for each group of the system's settings, and one for the simulator.
+    static Map<String, String> describe(Conditions conditions) {
+        ObjectNode simulator = PlanJson.JSON.valueToTree(conditions);
+        Map<String, String> lines = new TreeMap<>();
+        simulator
+                .remove(TUNING)
+                .properties()
+                .forEach(setting -> lines.put(setting.getKey(), format(setting.getValue())));
+        lines.put("the simulated network, disks and clocks", format(simulator));
+        return lines;
+    }
+
+    private static String format(JsonNode value) {
+        return value.isObject()
+                ? value.properties().stream()
+                        .map(part -> part.getKey() + "=" + format(part.getValue()))
+                        .collect(Collectors.joining(", "))
+                : value.asText();
     }
 
     /// @param tuning the record type of the system's tuning

@@ -3,31 +3,31 @@ package dev.ordeal.workloads.session;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.ordeal.nemesis.cluster.ClusterSetup;
+import dev.ordeal.nemesis.cluster.Sha256;
 import dev.ordeal.nemesis.cluster.ToolLog;
 import dev.ordeal.nemesis.system.DescriptionFiles;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunSetup;
 import dev.ordeal.results.record.Secrets;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestOutputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HexFormat;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -50,12 +50,20 @@ public final class ProjectCopy {
 
     private static final Set<String> GENERATED = Set.of("__pycache__", "node_modules");
 
+    private record FileVersion(Path file, long size, FileTime modified) {}
+
+    /// The sums of programs and other large files, so that a series of runs reads each only once.
+    private static final Map<FileVersion, String> BINARY_SUMS = new ConcurrentHashMap<>();
+
     private final Path description;
     private final Path directory;
     private final RunDirectory run;
     private final Set<Path> files = new TreeSet<>();
     private final Set<Path> definitions = new TreeSet<>();
     private final Deque<Path> unread = new ArrayDeque<>();
+
+    /// The names in each directory that a word has pointed to. Most words name no file, and these tell so without a system call.
+    private final Map<Path, Set<String>> namesByFolder = new HashMap<>();
 
     ProjectCopy(Path description, RunDirectory run) {
         this.description = description;
@@ -81,8 +89,9 @@ public final class ProjectCopy {
         String extension = name.contains(".") ? name.substring(name.lastIndexOf('.')) : "";
         WORD.matcher(text)
                 .results()
-                .map(word -> word.group().replaceFirst("^/", ""))
+                .map(MatchResult::group)
                 .distinct()
+                .map(word -> word.startsWith("/") ? word.substring(1) : word)
                 .forEach(word -> {
                     add(directory.resolve(word));
                     add(file.resolveSibling(word));
@@ -122,6 +131,7 @@ public final class ProjectCopy {
     private void add(Path path) {
         Path file = path.normalize();
         if (files.size() < MAX_FILES
+                && isListed(file)
                 && !files.contains(file)
                 && mayCopy(file)
                 && Files.isRegularFile(file)
@@ -130,6 +140,20 @@ public final class ProjectCopy {
             files.add(file);
             unread.add(file);
         }
+    }
+
+    private boolean isListed(Path file) {
+        Path folder = file.getParent();
+        return folder != null
+                && folder.startsWith(directory)
+                && namesByFolder
+                        .computeIfAbsent(folder, ProjectCopy::listNames)
+                        .contains(String.valueOf(file.getFileName()));
+    }
+
+    private static Set<String> listNames(Path folder) {
+        String[] names = folder.toFile().list();
+        return names == null ? Set.of() : Set.copyOf(List.of(names));
     }
 
     private boolean mayCopy(Path path) {
@@ -200,22 +224,24 @@ public final class ProjectCopy {
     /// Returns the fingerprint of a file; empty if it cannot be read. That of a text leaves out its secrets, so that it confirms no guess.
     public static Optional<String> fingerprint(Path file) {
         try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
             Optional<String> text = readText(file);
-            if (text.isPresent()) {
-                digest.update(replaceSecrets(text.get()).getBytes(UTF_8));
-            } else {
-                try (InputStream in = Files.newInputStream(file)) {
-                    in.transferTo(new DigestOutputStream(OutputStream.nullOutputStream(), digest));
-                }
-            }
-            return Optional.of(
-                    ClusterSetup.formatFingerprint(HexFormat.of().formatHex(digest.digest())));
+            String sum =
+                    text.isPresent() ? Sha256.ofText(replaceSecrets(text.get())) : sumBinary(file);
+            return Optional.of(ClusterSetup.formatFingerprint(sum));
         } catch (IOException unreadable) {
             return Optional.empty();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException(e);
         }
+    }
+
+    private static String sumBinary(Path file) throws IOException {
+        FileVersion version =
+                new FileVersion(file, Files.size(file), Files.getLastModifiedTime(file));
+        String sum = BINARY_SUMS.get(version);
+        if (sum == null) {
+            sum = Sha256.ofFile(file);
+            BINARY_SUMS.put(version, sum);
+        }
+        return sum;
     }
 
     /// Copies the small text files into the record, so that its finding can be published after the project has changed.

@@ -2,6 +2,7 @@ package dev.ordeal.workloads.session;
 
 import dev.ordeal.nemesis.cluster.ClusterSetup;
 import dev.ordeal.nemesis.cluster.Command;
+import dev.ordeal.nemesis.system.Attached;
 import dev.ordeal.nemesis.system.Downloaded;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.nemesis.system.FromImages;
@@ -14,8 +15,10 @@ import dev.ordeal.results.record.RecordedSecrets;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.results.record.RunSetup;
 import dev.ordeal.results.record.Secrets;
+import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
+import dev.ordeal.workloads.plan.Scenario;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,9 +57,13 @@ public final class SetupRecorder {
         project = RunOrigin.descriptionOf(spec).map(file -> new ProjectCopy(file, directory));
     }
 
-    public static void write(RunDirectory directory, RunSpec spec, ClusterSetup cluster) {
+    public static void write(RunDirectory directory, Scenario plan, ClusterSetup cluster) {
         RecordedSecrets.register(directory.nodes());
-        new SetupRecorder(directory, spec).collect(cluster).write(directory);
+        SetupRecorder recorder = new SetupRecorder(directory, plan.spec());
+        if (plan.spec().cluster() == ClusterKind.SIM) {
+            recorder.settings.putAll(PlanJson.describe(plan.conditions()));
+        }
+        recorder.collect(cluster).write(directory);
     }
 
     private RunSetup collect(ClusterSetup cluster) {
@@ -70,7 +77,8 @@ public final class SetupRecorder {
         boolean isLocal =
                 spec.cluster() != ClusterKind.SSH
                         && spec.cluster() != ClusterKind.DOCKER
-                        && !(system.orElse(null) instanceof FromImages);
+                        && !(system.orElse(null) instanceof FromImages
+                                || system.orElse(null) instanceof Attached);
         new TreeMap<>(cluster.launches())
                 .forEach((node, launches) ->
                         launches.forEach(launch -> addLaunch(node.name(), launch, isLocal)));

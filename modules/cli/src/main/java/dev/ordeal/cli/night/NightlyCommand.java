@@ -9,6 +9,7 @@ import dev.ordeal.cli.check.Rejudging;
 import dev.ordeal.cli.run.MergedShards;
 import dev.ordeal.cli.terminal.HostsOption;
 import dev.ordeal.cli.terminal.Interrupt;
+import dev.ordeal.cli.terminal.KeepOption;
 import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.cli.terminal.ResultsOption;
@@ -118,6 +119,7 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
 
     @Mixin private VerboseOption verbose;
     @Mixin private ShardOption shard;
+    @Mixin KeepOption keep;
     @Mixin private ResultsOption results;
     @Mixin HostsOption hosts;
     @Mixin PluginsOption plugins;
@@ -153,7 +155,7 @@ public final class NightlyCommand extends OrdealCommand implements MergedShards 
             Night night = report.night();
             writeUnlessDiskIsFull(() -> writeShard(night, text));
             report.reportToGitHub(out());
-            if (verbose.showsLists(out())) {
+            if (verbose.showsLists()) {
                 report.print(out());
             } else {
                 report.printBriefly(out());

@@ -279,9 +279,7 @@ final class RecordedRuns {
                                                 .leavesRateOpen())
                                 .adapting(LiveClusters::requireFaults));
         JudgedRun judged = executor.record(session);
-        if (judged.exitCode() == 0) {
-            session.directory().deleteNodeData();
-        }
+        session.dropDataIfValid(judged);
         List<String> incidents = judged.judgement().incidents();
         if (!incidents.isEmpty()) {
             String name = session.directory().path().getFileName().toString();

@@ -1,5 +1,6 @@
 package dev.ordeal.cli.run;
 
+import dev.ordeal.cli.terminal.KeepOption;
 import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.cli.terminal.ResultsOption;
 import dev.ordeal.cli.terminal.SystemLine;
@@ -34,11 +35,7 @@ final class RecordOptions {
 
     @Mixin private VerboseOption verbose;
 
-    @Option(
-            names = "--keep",
-            description =
-                    "Keep all data of the nodes. By default a valid run keeps none, and others 20 MB for each node.")
-    private boolean keep;
+    @Mixin KeepOption keep;
 
     @Option(
             names = "--private",
@@ -60,11 +57,7 @@ final class RecordOptions {
     }
 
     boolean showsLists() {
-        return verbose.showsLists(messages());
-    }
-
-    boolean keepsNodeData() {
-        return keep;
+        return verbose.showsLists();
     }
 
     /// Prints a violation, and what to do with it.

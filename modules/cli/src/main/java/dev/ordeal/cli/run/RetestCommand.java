@@ -4,6 +4,7 @@ import dev.ordeal.checker.history.Printable;
 import dev.ordeal.cli.terminal.HostsOption;
 import dev.ordeal.cli.terminal.Interrupt;
 import dev.ordeal.cli.terminal.JobSummary;
+import dev.ordeal.cli.terminal.KeepOption;
 import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.cli.terminal.ResultsOption;
@@ -68,6 +69,7 @@ public final class RetestCommand extends OrdealCommand {
 
     @Mixin private RetestOptions options;
     @Mixin private VerboseOption verbose;
+    @Mixin KeepOption keep;
     @Mixin private ResultsOption results;
     @Mixin HostsOption hosts;
     @Mixin private PluginsOption plugins;
@@ -90,7 +92,7 @@ public final class RetestCommand extends OrdealCommand {
                         options.retest(finding.getValue(), results.folder(), cancellation, out());
                 result.finding()
                         .ifPresent(found -> out().println("report: " + found.judged().report()));
-                if (result.syscalls() > 0 && verbose.showsLists(out())) {
+                if (result.syscalls() > 0 && verbose.showsLists()) {
                     out().printf(Locale.ROOT, "system calls: %,d%n", result.syscalls());
                 }
                 out().println(Secrets.KNOWN.masked(result.sentence()));

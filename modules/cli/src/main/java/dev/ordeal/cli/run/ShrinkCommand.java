@@ -4,6 +4,7 @@ import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.cli.terminal.Choices;
 import dev.ordeal.cli.terminal.HostsOption;
 import dev.ordeal.cli.terminal.Interrupt;
+import dev.ordeal.cli.terminal.KeepOption;
 import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.PluginsOption;
 import dev.ordeal.cli.terminal.ProgressLine;
@@ -119,6 +120,7 @@ public final class ShrinkCommand extends OrdealCommand {
     private @Nullable Duration budget;
 
     @Mixin private RuleOptions rules;
+    @Mixin KeepOption keep;
     @Mixin private ResultsOption results;
     @Mixin HostsOption hosts;
     @Mixin PluginsOption plugins;

@@ -68,7 +68,6 @@ final class TerminalRun {
                         scenario,
                         terminal.results(),
                         options.repeatedBy(repeat)
-                                .keepingAllData(terminal.keepsNodeData())
                                 .withNotes(notes)
                                 .withProgress(state -> line.show(seed + state))
                                 .watchedBy(
@@ -136,9 +135,7 @@ final class TerminalRun {
         try (progress) {
             judged = executor.record(session);
         }
-        if (!terminal.keepsNodeData() && judged.exitCode() == 0) {
-            directory().deleteNodeData();
-        }
+        session.dropDataIfValid(judged);
         return judged;
     }
 

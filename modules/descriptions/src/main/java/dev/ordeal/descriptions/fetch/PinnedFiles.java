@@ -1,10 +1,9 @@
 package dev.ordeal.descriptions.fetch;
 
 import dev.ordeal.checker.linear.Plural;
+import dev.ordeal.nemesis.cluster.Sha256;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.io.OutputStream;
 import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,11 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.ExecutionException;
@@ -83,7 +78,7 @@ record PinnedFiles(URI central, Path repository, ProxySelector proxies, List<Pin
             Path file = pin.fileIn(folder);
             Path byHand = folder.resolveSibling(file.getFileName());
             Path local = Files.isRegularFile(byHand) ? byHand : repository.resolve(pin.path());
-            if (Files.isRegularFile(local) && sha256(local).equals(pin.sha256)) {
+            if (Files.isRegularFile(local) && Sha256.ofFile(local).equals(pin.sha256)) {
                 Files.copy(local, file);
             } else {
                 downloadOrExplain(pin, file, byHand);
@@ -121,8 +116,8 @@ record PinnedFiles(URI central, Path repository, ProxySelector proxies, List<Pin
             String size = " came with " + Files.size(file) + " bytes of " + pin.bytes;
             throw new IOException(address + size + ": try again");
         }
-        if (!sha256(file).equals(pin.sha256)) {
-            String found = address + " has the SHA-256 " + sha256(file);
+        if (!Sha256.ofFile(file).equals(pin.sha256)) {
+            String found = address + " has the SHA-256 " + Sha256.ofFile(file);
             throw new IOException(found + ", and should have " + pin.sha256);
         }
     }
@@ -152,18 +147,6 @@ record PinnedFiles(URI central, Path repository, ProxySelector proxies, List<Pin
             throw new InterruptedIOException(address + ": interrupted");
         } finally {
             http.shutdownNow();
-        }
-    }
-
-    private static String sha256(Path file) throws IOException {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
-                in.transferTo(OutputStream.nullOutputStream());
-            }
-            return HexFormat.of().formatHex(digest.digest());
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
         }
     }
 

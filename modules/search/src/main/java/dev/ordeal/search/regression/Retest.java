@@ -268,9 +268,7 @@ public final class Retest {
         try {
             JudgedRun judged = executor.record(session);
             RunRecord record = JudgedRun.record(session.directory());
-            if (judged.exitCode() == ExitCode.VALID.number()) {
-                session.directory().deleteNodeData();
-            }
+            session.dropDataIfValid(judged);
             return new Tried(
                     new Try(plan, Outcome.ofRecord(plan, record, judged.judgement(), cancellation)),
                     session.directory(),
