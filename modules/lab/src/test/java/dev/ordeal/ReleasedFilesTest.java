@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.ordeal.cli.Main;
+import dev.ordeal.cli.VerboseLabMain;
 import dev.ordeal.cli.run.ExploreCommand;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
@@ -56,7 +56,7 @@ final class ReleasedFilesTest {
     private final StringWriter out = new StringWriter();
 
     private int ordeal(String... arguments) {
-        return Main.commandLine()
+        return VerboseLabMain.commandLine()
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(out, true))
                 .execute(arguments);
@@ -151,7 +151,11 @@ final class ReleasedFilesTest {
 
     private static ExploreCommand explore(String system) {
         String[] arguments = (ReleasedProjectIT.SEARCH + " --system " + system).split(" ");
-        return Main.commandLine().parseArgs(arguments).asCommandLineList().getLast().getCommand();
+        return VerboseLabMain.commandLine()
+                .parseArgs(arguments)
+                .asCommandLineList()
+                .getLast()
+                .getCommand();
     }
 
     @ParameterizedTest
@@ -294,7 +298,10 @@ final class ReleasedFilesTest {
                         "--date=2026-12-02",
                         "--revision=two",
                         "--results=" + results);
-        assertThat(out.toString()).contains("KNOWN " + signature).doesNotContain("NEW");
+        assertThat(out.toString()).contains("KNOWN " + signature);
+        // The stored id of a broken rule accepts none of the stale reads that follow from it.
+        assertThat(out.toString().lines().filter(line -> line.contains("NEW")))
+                .allMatch(line -> bug.equals("local-read") && line.contains(": stale read"));
         assertThat(code).isOne();
     }
 

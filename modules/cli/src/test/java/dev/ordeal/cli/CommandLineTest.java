@@ -36,7 +36,7 @@ final class CommandLineTest {
     @TempDir Path folder;
 
     private int ordeal(String... arguments) {
-        return Main.commandLine()
+        return VerboseMain.commandLine()
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);
@@ -44,7 +44,7 @@ final class CommandLineTest {
 
     /// All commands with their subcommands. An alias has the same help. The list of all commands depends on other jars.
     static Stream<String> commands() {
-        return commands(Main.commandLine(), "").filter(name -> !name.isEmpty());
+        return commands(VerboseMain.commandLine(), "").filter(name -> !name.isEmpty());
     }
 
     private static Stream<String> commands(CommandLine command, String name) {

@@ -46,7 +46,7 @@ final class LaboratoryCommandLineTest {
     @TempDir Path folder;
 
     private int ordeal(String... arguments) {
-        return Main.commandLine()
+        return VerboseLabMain.commandLine()
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);
@@ -58,7 +58,7 @@ final class LaboratoryCommandLineTest {
                 new HashSet<>(CommandSource.commandsOf(CommandSource.sources()).keySet());
         brought.add("");
         brought.remove("node");
-        return commands(Main.commandLine(), "")
+        return commands(VerboseLabMain.commandLine(), "")
                 .filter(name -> brought.contains(name.split(" ", 2)[0]));
     }
 

@@ -3,7 +3,7 @@ package dev.ordeal.cli.night;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.cli.Main;
+import dev.ordeal.cli.VerboseLabMain;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +34,7 @@ final class BoardCampaignTest {
     void anUnknownRowIsRefusedBeforeTheNightBegins(@TempDir Path results) {
         assertThatThrownBy(() ->
                         campaign(Campaign.Kind.BOARD, "nosuch")
-                                .requireValid(Main.commandLine(), results))
+                                .requireValid(VerboseLabMain.commandLine(), results))
                 .hasMessageContaining("there is no row");
     }
 }

@@ -236,7 +236,7 @@ public final class CheckCommand extends OrdealCommand {
                         timeLimit,
                         json,
                         junit != null,
-                        verbose.showsLists(out),
+                        verbose.showsLists(),
                         judgingOptions);
         InputJudge judge = new InputJudge(settings, Path.of(""), out, err);
         List<Row> rows = new ArrayList<>();

@@ -80,7 +80,7 @@ public final class MergeCommand extends OrdealCommand {
                     case "run" -> runs(shards);
                     case "explore" ->
                             SearchMerge.merge(
-                                    campaign, results.folder(), verbose.showsLists(out()), out());
+                                    campaign, results.folder(), verbose.showsLists(), out());
                     default -> elsewhere(campaign);
                 };
         if (campaign.missing().isEmpty()) {
@@ -94,7 +94,7 @@ public final class MergeCommand extends OrdealCommand {
     private ExitCode runs(List<ShardFile> shards) {
         List<SeveralResults> parts =
                 shards.stream().map(shard -> shard.results(SeveralResults.class)).toList();
-        return verbose.showsLists(out())
+        return verbose.showsLists()
                 ? SeveralResults.print(parts, out())
                 : SeriesPrinter.printMerged(parts, out());
     }
@@ -106,6 +106,6 @@ public final class MergeCommand extends OrdealCommand {
             throw new WrongArgument(
                     "these are results of %s, a command that this build of Ordeal lacks", name);
         }
-        return merged.merge(campaign, results.folder(), verbose.showsLists(out()), out());
+        return merged.merge(campaign, results.folder(), verbose.showsLists(), out());
     }
 }

@@ -8,7 +8,7 @@ import dev.ordeal.checker.history.Formats;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.HistoryBuilder;
 import dev.ordeal.checker.history.Result;
-import dev.ordeal.cli.Main;
+import dev.ordeal.cli.VerboseMain;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -48,7 +48,7 @@ final class CheckCommandTest {
             // Replace the placeholders by files of this test.
             all.add(argument.replace("@", folder + "/"));
         }
-        return Main.commandLine()
+        return VerboseMain.commandLine()
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(all.toArray(String[]::new));

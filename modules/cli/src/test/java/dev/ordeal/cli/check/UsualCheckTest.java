@@ -2,7 +2,7 @@ package dev.ordeal.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.Main;
+import dev.ordeal.cli.VerboseMain;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -68,7 +68,7 @@ final class UsualCheckTest {
         StringWriter expected = new StringWriter();
         StringWriter problems = new StringWriter();
         int exitCode =
-                Main.commandLine()
+                VerboseMain.commandLine()
                         .setOut(new PrintWriter(expected, true))
                         .setErr(new PrintWriter(problems, true))
                         .execute(words(arguments).toArray(String[]::new));

@@ -2,7 +2,7 @@ package dev.ordeal.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.Main;
+import dev.ordeal.cli.VerboseMain;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -60,7 +60,10 @@ final class VerdictCasesTest {
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
         int exitCode =
-                Main.commandLine().setOut(writer).setErr(writer).execute(example.arguments());
+                VerboseMain.commandLine()
+                        .setOut(writer)
+                        .setErr(writer)
+                        .execute(example.arguments());
         assertThat(OUTCOMES).as("%s", output).containsKey(exitCode);
         if (example.isCertain()) {
             assertThat(OUTCOMES.get(exitCode)).as("%s", output).isEqualTo(example.expected());

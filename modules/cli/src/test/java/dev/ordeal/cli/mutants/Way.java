@@ -3,7 +3,7 @@ package dev.ordeal.cli.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.reach.Mistake;
-import dev.ordeal.cli.Main;
+import dev.ordeal.cli.VerboseMain;
 import dev.ordeal.workloads.mutants.Flaw;
 import dev.ordeal.workloads.mutants.Mutant;
 import dev.ordeal.workloads.mutants.MutantProgram;
@@ -181,7 +181,7 @@ enum Way {
         StringWriter printed = new StringWriter();
         PrintWriter out = new PrintWriter(printed, true);
         int exitCode =
-                Main.commandLine()
+                VerboseMain.commandLine()
                         .setOut(out)
                         .setErr(out)
                         .execute(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.checker.history.Histories;
-import dev.ordeal.cli.Main;
+import dev.ordeal.cli.VerboseMain;
 import dev.ordeal.nemesis.netns.NetnsCluster;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
 import java.io.IOException;
@@ -64,7 +64,11 @@ final class ApplicationsIT {
                         directory.resolve("results").toString()));
         StringWriter printed = new StringWriter();
         PrintWriter out = new PrintWriter(printed, true);
-        int code = Main.commandLine().setOut(out).setErr(out).execute(words.toArray(String[]::new));
+        int code =
+                VerboseMain.commandLine()
+                        .setOut(out)
+                        .setErr(out)
+                        .execute(words.toArray(String[]::new));
         assertThat(code).as("%s", printed).isEqualTo(exitCode);
         return printed.toString();
     }

@@ -2,7 +2,7 @@ package dev.ordeal.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.Main;
+import dev.ordeal.cli.VerboseMain;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -23,7 +23,7 @@ final class MergeCommandTest {
 
     private int ordeal(String line) {
         out.getBuffer().setLength(0);
-        return Main.commandLine()
+        return VerboseMain.commandLine()
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute((line + " --results " + results).split(" "));

@@ -3,8 +3,10 @@ package dev.ordeal.cli.night;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.ordeal.checker.Severity;
+import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.commit.CommitRules;
-import dev.ordeal.cli.Main;
+import dev.ordeal.cli.VerboseLabMain;
 import dev.ordeal.cli.run.Plans;
 import dev.ordeal.cli.terminal.Choices;
 import dev.ordeal.results.night.Night;
@@ -12,6 +14,9 @@ import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.Night.State;
 import dev.ordeal.results.night.Sightings;
 import dev.ordeal.results.night.Signatures;
+import dev.ordeal.search.regression.Regression;
+import dev.ordeal.search.regression.RegressionFile;
+import dev.ordeal.search.triage.BugId;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.sim.Draw;
@@ -37,7 +42,7 @@ final class LaboratoryNightsTest {
 
     private int ordeal(String... arguments) {
         out.getBuffer().setLength(0);
-        return Main.commandLine()
+        return VerboseLabMain.commandLine()
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);
@@ -114,7 +119,7 @@ final class LaboratoryNightsTest {
         assertThat(Plans.read(folder.resolve("plans/0a1b-2.json")).spec().seed()).isEqualTo(2);
     }
 
-    /// Its id comes from a rule inside the nodes, whose smallest run loses nothing.
+    /// The bug also breaks a rule inside the nodes, whose smallest run loses nothing.
     @Test
     void theRunThatShowsTheTitleOfABugIsShrunkAndKept() throws IOException {
         Path suite =
@@ -137,6 +142,37 @@ final class LaboratoryNightsTest {
         assertThat(folder.resolve(smallest.report()).resolveSibling("verdict.json"))
                 .content()
                 .containsAnyOf(CommitRules.ACKNOWLEDGED, "lost write");
+    }
+
+    @Test
+    @Tag("nightly")
+    void aKeptBugAcceptsNoOtherDamageInItsRetest() throws IOException {
+        String run =
+                "run register --cluster sim --bug local-read --faults partition:leader --time 4s --nodes 3 --rate 30 --keys 2 --seed 1 --results ";
+        assertThat(ordeal((run + folder.resolve("first")).split(" "))).isOne();
+        Path record = folder.resolve("first/latest");
+        Scenario plan = Plans.read(record.resolve("plan.json"));
+        BugId rule = BugId.allIn(plan, VerdictJson.read(record.resolve("verdict.json"))).getLast();
+        assertThat(rule.severity()).isEqualTo(Severity.INTERNAL_RULE);
+        Path kept = folder.resolve("kept.json");
+        RegressionFile.write(Regression.of(plan, rule), kept);
+        Path suite =
+                Files.writeString(
+                        folder.resolve("suite.yaml"),
+                        """
+                        campaigns: {kept: {plans: '%s', bug: local-read}}
+                        known: {"%s": {issue: "accepted"}}
+                        """
+                                .formatted(kept, rule.id()));
+
+        assertThat(ordeal("nightly", suite.toString(), "--date=2026-03-01", "--results=" + folder))
+                .as("%s%s", out, err)
+                .isOne();
+
+        assertThat(summary("2026-03-01").signatures())
+                .filteredOn(seen -> seen.state() == State.NEW)
+                .singleElement()
+                .satisfies(seen -> assertThat(seen.title()).contains("stale read"));
     }
 
     @Test

@@ -2,7 +2,7 @@ package dev.ordeal.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.Main;
+import dev.ordeal.cli.VerboseLabMain;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -18,7 +18,7 @@ final class AnyProgramIT {
     private final StringWriter out = new StringWriter();
 
     private int ordeal(String arguments) {
-        return Main.commandLine()
+        return VerboseLabMain.commandLine()
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(out, true))
                 .execute(arguments.split(" "));

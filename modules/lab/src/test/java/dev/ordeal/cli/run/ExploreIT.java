@@ -3,7 +3,7 @@ package dev.ordeal.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.NewJvm;
-import dev.ordeal.cli.Main;
+import dev.ordeal.cli.VerboseLabMain;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.search.guided.ExploredStore;
 import dev.ordeal.virtual.kernel.Requirements;
@@ -41,7 +41,7 @@ final class ExploreIT {
                 Stream.of((command + " --results DIR/results").split("(?<!\\\\) ", -1))
                         .map(word -> word.replace("\\ ", " ").replace("DIR", directory.toString()))
                         .toArray(String[]::new);
-        assertThat(Main.commandLine().setOut(writer).setErr(writer).execute(words))
+        assertThat(VerboseLabMain.commandLine().setOut(writer).setErr(writer).execute(words))
                 .as("%s", out)
                 .isEqualTo(exitCode);
     }

@@ -6,7 +6,7 @@ import com.sun.jdi.Bootstrap;
 import com.sun.jdi.VirtualMachine;
 import com.sun.jdi.connect.AttachingConnector;
 import com.sun.jdi.connect.Connector;
-import dev.ordeal.cli.Main;
+import dev.ordeal.cli.VerboseLabMain;
 import dev.ordeal.nemesis.cluster.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -35,7 +35,7 @@ final class JvmRunIT {
     @TempDir private Path folder;
 
     private int ordeal(String... arguments) {
-        return Main.commandLine()
+        return VerboseLabMain.commandLine()
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);

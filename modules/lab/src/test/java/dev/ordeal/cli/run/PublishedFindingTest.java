@@ -2,7 +2,7 @@ package dev.ordeal.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.Main;
+import dev.ordeal.cli.VerboseLabMain;
 import dev.ordeal.results.record.Folders;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -21,7 +21,7 @@ final class PublishedFindingTest {
     private final StringWriter out = new StringWriter();
 
     private int ordeal(String arguments) {
-        return Main.commandLine()
+        return VerboseLabMain.commandLine()
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(out, true))
                 .execute(arguments.replace("@", folder + "/").split(" "));
@@ -42,7 +42,7 @@ final class PublishedFindingTest {
         String finding = Files.readString(folder.resolve("copy/finding.md"));
         assertThat(finding)
                 .containsPattern("lost \\d+ of \\d+ acknowledged writes")
-                .contains("Faults: partition", "ordeal retest regression.json")
+                .contains("Faults: partition", "heartbeatTicks=", "ordeal retest regression.json")
                 .doesNotContain("plan.json");
         Matcher place = Pattern.compile("`(#\\d+)` begins in line (\\d+)").matcher(finding);
         assertThat(place.find()).isTrue();

@@ -2,7 +2,7 @@ package dev.ordeal.workloads.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.Main;
+import dev.ordeal.cli.VerboseLabMain;
 import dev.ordeal.cli.run.RunCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,7 +12,7 @@ import picocli.CommandLine;
 final class SpareClientsTest {
     private static Scenario planned(String options) {
         CommandLine run =
-                Main.commandLine()
+                VerboseLabMain.commandLine()
                         .parseArgs(
                                 ("run register --seed 1 --time 5s --faults kill " + options)
                                         .split(" "))

@@ -2,6 +2,7 @@ package dev.ordeal.lab.cli.swarm;
 
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.Printable;
+import dev.ordeal.checker.linear.Plural;
 import dev.ordeal.lab.swarm.SeedRange;
 import dev.ordeal.lab.swarm.SeedResults;
 import dev.ordeal.lab.swarm.SeedResults.NotValid;
@@ -21,17 +22,26 @@ import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 /// Prints the results of simulated seeds. It simulates those that are not valid again, because other machines return only verdicts.
 final class SeedReport {
+    /// The short output describes this many seeds for each verdict, and counts the others.
+    private static final int MAX_DESCRIBED = 2;
+
     private final SeedRange work;
     private final Path records;
     private final PrintWriter out;
+    private final boolean showsLists;
+    private final Map<String, Integer> countsByVerdict = new HashMap<>();
+    private int undescribed;
     private SeedResults total = SeedResults.NONE;
 
-    SeedReport(SeedRange work, Path records, PrintWriter out) {
+    SeedReport(SeedRange work, Path records, boolean showsLists, PrintWriter out) {
+        this.showsLists = showsLists;
         this.work = work;
         this.records = records;
         this.out = out;
@@ -64,7 +74,7 @@ final class SeedReport {
 
     /// Returns the code of the worst verdict, or [ExitCode#UNDECIDED] if the service was restless.
     ExitCode printVerdict() {
-        total.excuses().values().forEach(quote -> out.println("note: " + Printable.line(quote)));
+        printNotes();
         long violated = total.violated();
         long undecided = total.undecided();
         if (violated > 0 || undecided > 0) {
@@ -84,6 +94,26 @@ final class SeedReport {
                             total.seeds()));
         }
         return excess.isEmpty() && total.restless() == 0 ? ExitCode.VALID : ExitCode.UNDECIDED;
+    }
+
+    /// Quotes the excuses. The short output only says what it has left out.
+    private void printNotes() {
+        if (showsLists) {
+            total.excuses()
+                    .values()
+                    .forEach(quote -> out.println("note: " + Printable.line(quote)));
+            return;
+        }
+        if (undescribed > 0) {
+            out.printf(
+                    "%s recorded in %s%n",
+                    Plural.of(undescribed, "more run"), records.resolve("runs"));
+        }
+        if (!total.excuses().isEmpty()) {
+            out.printf(
+                    "note: %s of excused failure (expected, and no bug), which --verbose quotes%n",
+                    Plural.of(total.excuses().size(), "kind"));
+        }
     }
 
     ExitCode printInterrupted() {
@@ -116,6 +146,11 @@ final class SeedReport {
         Draw draw = work.draw(found.seed());
         String repeat = Program.command(arguments(work.from(found.seed(), found.seed())));
         String recorded = record(found, draw, repeat);
+        if (countsByVerdict.merge(String.valueOf(found.verdict()), 1, Integer::sum) > MAX_DESCRIBED
+                && !showsLists) {
+            undescribed++;
+            return;
+        }
         out.printf("seed %s is %s: %s%n", found.seed(), found.verdict(), found.sentence());
         out.printf("  %s%n  %s%n", repeat, recorded);
     }

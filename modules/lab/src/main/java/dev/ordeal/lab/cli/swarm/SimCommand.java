@@ -11,6 +11,7 @@ import dev.ordeal.cli.terminal.OrdealCommand;
 import dev.ordeal.cli.terminal.ResultsOption;
 import dev.ordeal.cli.terminal.ShardOption;
 import dev.ordeal.cli.terminal.SystemLine;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.lab.swarm.SeedRange;
 import dev.ordeal.lab.swarm.SeedResults;
@@ -93,6 +94,7 @@ public final class SimCommand extends OrdealCommand implements ComparedWork, Mer
             description = "Run all seeds. Without it, stop at the first violation.")
     private boolean keepGoing;
 
+    @Mixin private VerboseOption verbose;
     @Mixin private IgnoreOption ignore;
     @Mixin private ShardOption shard;
     @Mixin private MasterOption master;
@@ -136,7 +138,7 @@ public final class SimCommand extends OrdealCommand implements ComparedWork, Mer
 
     private ExitCode judge(SeedRange all) throws InterruptedException {
         out().println(SystemLine.of(RunSpec.DEFAULT_SYSTEM));
-        SeedReport report = new SeedReport(all, results.folder(), out());
+        SeedReport report = new SeedReport(all, results.folder(), verbose.showsLists(), out());
         long began = System.nanoTime();
         AtomicLong reported = new AtomicLong(began);
         SeedRange ofShard = shard.of(all, SeedRange::of);
@@ -195,7 +197,7 @@ public final class SimCommand extends OrdealCommand implements ComparedWork, Mer
         out.println(SystemLine.of(RunSpec.DEFAULT_SYSTEM));
         List<ShardFile> shards = campaign.shards();
         SeedRange all = shards.getFirst().work(SeedRange.class);
-        SeedReport report = new SeedReport(all, records, out);
+        SeedReport report = new SeedReport(all, records, showsLists, out);
         for (ShardFile each : shards) {
             if (!report.add(each.results(SeedResults.class))) {
                 break;
