@@ -99,5 +99,4 @@ record DockerSettings(Path directory, String context) {
             return MissingNode.getInstance();
         }
     }
-
 }

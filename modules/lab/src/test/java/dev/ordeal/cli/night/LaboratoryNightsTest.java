@@ -161,7 +161,7 @@ final class LaboratoryNightsTest {
                         folder.resolve("suite.yaml"),
                         """
                         campaigns: {kept: {plans: '%s', bug: local-read}}
-                        known: {"%s": {issue: "accepted"}}
+                        known: {"%s": {issue: "accepted", until: 2026-04-01}}
                         """
                                 .formatted(kept, rule.id()));
 

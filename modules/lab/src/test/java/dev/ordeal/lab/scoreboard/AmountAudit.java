@@ -16,15 +16,12 @@ record AmountAudit(RawRun run, JsonNode finding) {
                             .filter(call -> call.isOk() && call.is("read") == isOfReads)
                             .count();
             int keys = damage.path("keys").asInt();
-            String amount =
-                    "(lost )?(at least )?%s of %s [a-z ]+?%s"
-                            .formatted(
-                                    damage.path("count"),
-                                    total,
-                                    keys > 1 ? " on " + keys + " keys" : "");
+            String share =
+                    "(lost )?(at least )?%s of %s [a-z ]+?".formatted(damage.path("count"), total);
+            String amount = share + (keys > 1 ? " on " + keys + " keys" : "");
             rest =
                     rest.replaceFirst(
-                            "^%1$s; |; also, %1$s(?=;|$)| \\(%1$s\\)".formatted(amount), "");
+                            "^%1$s; |; also, %2$s(?=;|$)| \\(%1$s\\)".formatted(amount, share), "");
         }
         return rest;
     }
