@@ -90,6 +90,7 @@ nav:
           - docs/reference/running.md
           - docs/reference/explore.md
           - docs/reference/fault-details.md
+          - docs/reference/preemption.md
           - docs/reference/sanitizers.md
           - docs/reference/upgrades.md
           - docs/reference/simulation.md

@@ -48,6 +48,7 @@ public final class Tolerance {
                     "network",
                     "disk:slow",
                     "starve",
+                    "preempt",
                     "hold",
                     OutsideFault.KIND,
                     "fail",
@@ -204,6 +205,7 @@ public final class Tolerance {
             case CallFault call ->
                     switch (call) {
                         case STARVE -> List.of(pause);
+                        case PREEMPT -> List.of(CallFault.STARVE);
                         case HOLD -> List.of(partition);
                         case FAIL -> List.of(new Power(Target.ONE));
                     };

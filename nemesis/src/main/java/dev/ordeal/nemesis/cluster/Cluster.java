@@ -162,9 +162,9 @@ public interface Cluster extends AutoCloseable {
     /// [#heal(Injection)], unless another injection affects the same nodes). A probe without a result counts as unexpected.
     CompletableFuture<ProbeResult> probe(Injection injection, boolean expectEffect);
 
-    /// Whether the [#probe] of an injection counts the requests or messages that it has hit, so that only its end shows its effect.
+    /// Whether the [#probe] of an injection counts the requests or messages that it has hit, or the threads that ran meanwhile, so that only its end shows its effect.
     default boolean countsHits(Injection injection) {
-        return injection instanceof Injection.AtOutside;
+        return injection instanceof Injection.AtOutside || injection instanceof Injection.Preempted;
     }
 
     /// The counters of the nodes' own [traffic][NodeHost#traffic], for the links on which the cluster can see it. In

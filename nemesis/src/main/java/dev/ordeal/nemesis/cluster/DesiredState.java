@@ -60,6 +60,7 @@ public record DesiredState(
                         case Injection.AtCall call ->
                                 call.fault() == CallFault.FAIL
                                         && desired.unwritable.add(call.node());
+                        case Injection.Preempted preempted -> false;
                         case Injection.AtOutside outside -> false;
                         case Injection.Maintained chore -> false;
                         case Injection.Steps steps -> false;

@@ -48,4 +48,12 @@ public interface Supervisor {
 
     /// Lifts it from all calls that have it.
     void heal(Injection.AtCall injection);
+
+    /// Holds the thread that is stopped at a place on a node; nothing happens if there is none.
+    void strike(Injection.Preempted injection);
+
+    /// Tells where the thread is held, and what has run meanwhile.
+    ProbeResult probe(Injection.Preempted injection, boolean expectEffect);
+
+    void heal(Injection.Preempted injection);
 }

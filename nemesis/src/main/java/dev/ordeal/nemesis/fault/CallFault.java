@@ -6,14 +6,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.random.RandomGenerator;
 
-/// A fault of the one system call at which a [Trigger] has stopped a node.
+/// A fault of the one system call, or of the one place in the code, at which a [Trigger] has stopped a node.
 public enum CallFault implements Fault {
     /// The thread gets no processor, while the others of its program go on.
     STARVE("thread"),
     /// The message is held back, and all that follows it on its connection.
     HOLD("message"),
     /// The call returns `EIO`. The node may end then; it is started again when the fault is lifted.
-    FAIL("call");
+    FAIL("call"),
+    /// The thread or goroutine is held at a place in its code, between two system calls, while the others go on.
+    PREEMPT("thread");
 
     private final String variant;
 
@@ -33,7 +35,7 @@ public enum CallFault implements Fault {
 
     @Override
     public Set<Control> needs() {
-        return Set.of(Control.BREAKPOINT);
+        return Set.of(this == PREEMPT ? Control.PREEMPT : Control.BREAKPOINT);
     }
 
     @Override
@@ -44,7 +46,11 @@ public enum CallFault implements Fault {
     @Override
     public Optional<Course> aim(
             List<NodeId> nodes, Optional<NodeId> leader, RandomGenerator random) {
+        NodeId node = nodes.get(random.nextInt(nodes.size()));
         return Optional.of(
-                Course.of(new Injection.AtCall(this, nodes.get(random.nextInt(nodes.size())))));
+                Course.of(
+                        this == PREEMPT
+                                ? new Injection.Preempted(node, random.nextInt(Integer.MAX_VALUE))
+                                : new Injection.AtCall(this, node)));
     }
 }

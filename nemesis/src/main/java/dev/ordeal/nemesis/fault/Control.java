@@ -54,5 +54,7 @@ public enum Control {
     /// Asks the leader to hand its leadership to another member.
     TRANSFER,
     /// Turns a voter into a learner, and back.
-    DEMOTION
+    DEMOTION,
+    /// Holds a thread at a place in the machine code of its program.
+    PREEMPT
 }

@@ -80,7 +80,8 @@ public final class Faults {
                 new Swizzle(Target.LEADER),
                 CallFault.STARVE,
                 CallFault.HOLD,
-                CallFault.FAIL);
+                CallFault.FAIL,
+                CallFault.PREEMPT);
     }
 
     /// The faults that only this system has: those that it defines, and its chores.

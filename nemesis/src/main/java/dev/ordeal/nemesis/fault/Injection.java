@@ -291,6 +291,16 @@ public sealed interface Injection {
         }
     }
 
+    /// The thread that a trigger has just stopped at a place on this node is held there.
+    ///
+    /// @param id tells preemptions of one node apart, so that each is lifted at its own time
+    record Preempted(NodeId node, int id) implements Injection {
+        @Override
+        public SortedSet<NodeId> nodes() {
+            return new TreeSet<>(Set.of(node));
+        }
+    }
+
     /// Outside services fail a share of the requests, in percent.
     ///
     /// @param target a host or a route; empty: all

@@ -57,6 +57,7 @@ public final class InjectionEffects {
             case Injection.Reconfigured it -> of(it.change());
             case Injection.Storm _, Injection.Maintained _ -> StrikeEffects.of(PROMPTS_WORK);
             case Injection.AtCall it -> of(it.fault());
+            case Injection.Preempted _ -> of(CallFault.PREEMPT);
             case Injection.AtOutside _ -> StrikeEffects.of(FAILS_OUTSIDE_SERVICE);
             case Injection.Steps steps -> ofSteps(fault, steps);
         };
@@ -110,7 +111,7 @@ public final class InjectionEffects {
     private static StrikeEffects of(CallFault fault) {
         return StrikeEffects.of(
                 switch (fault) {
-                    case STARVE -> STALLS_THREAD;
+                    case STARVE, PREEMPT -> STALLS_THREAD;
                     case HOLD -> HOLDS_MESSAGE;
                     case FAIL -> FAILS_DISK_CALL;
                 });

@@ -395,7 +395,7 @@ public final class SimulatedCluster implements Cluster {
                     case OUTSIDE -> "simulated nodes call no outside services";
                     case NO_ROUTE ->
                             "simulated messages need no connection, so use partition:one, or --cluster virtual";
-                    case BREAKPOINT, CHORE, STEPS ->
+                    case BREAKPOINT, PREEMPT, CHORE, STEPS ->
                             "simulated nodes are not real programs: use --cluster virtual";
                     case ELECTION_TIMEOUT ->
                             system.drawsElectionTimeouts()
@@ -612,7 +612,8 @@ public final class SimulatedCluster implements Cluster {
                             .thenCompose(asked -> administrator.probe(reconfigured, expectEffect));
             case Injection.FilesDamaged damaged -> asked(() -> new ProbeResult(false, "no files"));
             case Injection.AtOutside outside -> asked(() -> new ProbeResult(false, "no stubs"));
-            case Injection.AtCall call -> asked(() -> new ProbeResult(false, "no system calls"));
+            case Injection.AtCall _, Injection.Preempted _ ->
+                    asked(() -> new ProbeResult(false, "no system calls"));
             case Injection.Unreachable unreachable ->
                     asked(() -> new ProbeResult(false, "no routes"));
             case Injection.Lost lost ->

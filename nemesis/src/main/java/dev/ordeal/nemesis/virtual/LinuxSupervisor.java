@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toMap;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cancellable;
+import dev.ordeal.nemesis.cluster.ProbeResult;
 import dev.ordeal.nemesis.cluster.Supervisor;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.CallFault;
@@ -15,6 +16,7 @@ import dev.ordeal.virtual.world.Breakpoint;
 import dev.ordeal.virtual.world.Event;
 import dev.ordeal.virtual.world.Node;
 import dev.ordeal.virtual.world.StoppedCall;
+import dev.ordeal.virtual.world.Timers;
 import dev.ordeal.virtual.world.World;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,6 +29,7 @@ import java.util.function.Consumer;
 final class LinuxSupervisor implements Supervisor {
     private final Map<NodeId, StoppedCall> stopped = new HashMap<>();
     private final Map<Injection.AtCall, List<StoppedCall>> faulty = new HashMap<>();
+    private final Map<Injection.Preempted, StoppedCall> preempted = new HashMap<>();
 
     private List<NodeId> allNodes = List.of();
 
@@ -116,8 +119,17 @@ final class LinuxSupervisor implements Supervisor {
                                             stopped.put(node, call);
                                             onStop.accept(node);
                                         }));
-        world.events.arm(breakpoint);
-        return () -> world.events.disarm(breakpoint);
+        if (!Event.isPlace(trigger.event())) {
+            world.events.arm(breakpoint);
+            return () -> world.events.disarm(breakpoint);
+        }
+        // Each arrival at an armed place is slow, so a place is armed only when it counts.
+        Timers.Timer due =
+                world.after(fromNanos - world.nanos(), () -> world.events.arm(breakpoint));
+        return () -> {
+            due.cancel();
+            world.events.disarm(breakpoint);
+        };
     }
 
     @Override
@@ -169,11 +181,36 @@ final class LinuxSupervisor implements Supervisor {
         faulty.remove(injection);
     }
 
+    @Override
+    public void strike(Injection.Preempted injection) {
+        StoppedCall call = stopped.get(injection.node());
+        if (call != null && call.isAtPlace() && preempted.putIfAbsent(injection, call) == null) {
+            call.preempt(true);
+        }
+    }
+
+    @Override
+    public ProbeResult probe(Injection.Preempted injection, boolean expectEffect) {
+        StoppedCall call = preempted.get(injection);
+        return call == null
+                ? new ProbeResult(!expectEffect, expectEffect ? "no thread was at a place" : "")
+                : new ProbeResult(expectEffect, call.describePlace());
+    }
+
+    @Override
+    public void heal(Injection.Preempted injection) {
+        StoppedCall call = preempted.remove(injection);
+        if (call != null) {
+            call.preempt(false);
+        }
+    }
+
     private static void set(CallFault fault, StoppedCall call, boolean on) {
         switch (fault) {
             case STARVE -> call.starve(on);
             case HOLD -> call.holdMessage(on);
             case FAIL -> call.fail();
+            case PREEMPT -> call.preempt(on);
         }
     }
 }

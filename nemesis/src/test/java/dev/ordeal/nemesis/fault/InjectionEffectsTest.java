@@ -23,6 +23,7 @@ final class InjectionEffectsTest {
     void anOldRecordGetsTheEffectsThatItsFaultHasToday() {
         List<Fault> faults = new ArrayList<>(Faults.all());
         faults.addAll(Faults.ofSearch());
+        faults.remove(CallFault.PREEMPT); // No old record has it.
         faults.addAll(OutsideFault.all());
         faults.addAll(Faults.parse("network:slow:100ms,network:lossy:5%,network:slow:n2,kill:n2"));
         faults.add(new Chore("compact"));

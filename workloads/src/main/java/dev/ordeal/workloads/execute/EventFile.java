@@ -23,6 +23,9 @@ import java.util.Map;
 final class EventFile {
     static final String NAME = "events.bin";
 
+    /// The name of the file with the places that threads have reached.
+    static final String PLACES = "places.bin";
+
     private static final int NO_ACCESS = -1;
 
     private EventFile() {}

@@ -39,6 +39,7 @@ public record Outcome(
 
     /// What virtual time observed of the programs.
     ///
+    /// @param places the first arrival at each place in the code for which a trigger waited
     /// @param expected the "sometimes" assertions, and whether each one held
     /// @param usedFiles the paths that the programs started or read
     /// @param notes for the user, on what could not be observed
@@ -46,6 +47,7 @@ public record Outcome(
     /// @param lateMessages those that each [Injection.Late] has hit, by its seed
     public record Trace(
             List<Event> events,
+            List<Event> places,
             List<ProgramTimers.Count> timers,
             SyscallCounter.Counts syscalls,
             ThreadProfile.Result threads,
@@ -56,6 +58,7 @@ public record Outcome(
             Map<Long, List<LateMessage>> lateMessages) {
         static final Trace NONE =
                 new Trace(
+                        List.of(),
                         List.of(),
                         List.of(),
                         SyscallCounter.Counts.NONE,

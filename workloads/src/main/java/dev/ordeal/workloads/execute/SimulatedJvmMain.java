@@ -127,6 +127,9 @@ final class SimulatedJvmMain {
                 EventFile.write(
                         simulation.world.events.recorded(),
                         InsideRun.FOLDER.resolve(EventFile.NAME));
+                EventFile.write(
+                        simulation.world.events.reachedPlaces(),
+                        InsideRun.FOLDER.resolve(EventFile.PLACES));
                 TimerFile.write(simulation.world.events.timers.counts(), InsideRun.FOLDER);
                 LateMessageFile.write(
                         simulation.world.net.messageFaults.drawnDelays(), InsideRun.FOLDER);

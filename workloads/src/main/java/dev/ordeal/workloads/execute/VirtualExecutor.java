@@ -190,6 +190,7 @@ record VirtualExecutor(Cancellation cancellation) implements Executor {
                 cut == null
                         ? new Outcome.Trace(
                                 EventFile.read(directory.path().resolve(EventFile.NAME)),
+                                EventFile.read(directory.path().resolve(EventFile.PLACES)),
                                 TimerFile.read(directory.path()),
                                 earlierCalls.plus(SyscallFile.read(directory.path())),
                                 ThreadProfileFile.read(directory.path()),

@@ -175,6 +175,7 @@ final class VirtualRecording {
             session.keepTrace(
                     new Outcome.Trace(
                             EventFile.read(files.resolve(EventFile.NAME)),
+                            EventFile.read(files.resolve(EventFile.PLACES)),
                             TimerFile.read(files),
                             SyscallFile.read(files),
                             ThreadProfileFile.read(files),

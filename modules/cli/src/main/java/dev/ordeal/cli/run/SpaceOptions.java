@@ -61,7 +61,7 @@ final class SpaceOptions {
             paramLabel = "LIST",
             completionCandidates = Choices.FaultKinds.class,
             description =
-                    "Inject only these faults: any that ordeal run accepts in simulation, plus swizzle, starve, hold, fail and chore. Default: all faults that the system tolerates.")
+                    "Inject only these faults: any that ordeal run accepts in simulation, plus swizzle, starve, preempt, hold, fail and chore. Default: all faults that the system tolerates.")
     private @Nullable String faults;
 
     @Option(

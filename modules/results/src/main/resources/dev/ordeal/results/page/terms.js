@@ -20,6 +20,7 @@
     ["swizzle", /\bswizzle\b/i, "a fault that cuts a node's links one by one, and heals them in another order"],
     ["hold", /^hold\b/, "a fault that delays one message"],
     ["starve", /\bstarve\b/, "a fault that stalls one thread while the others run"],
+    ["preempt", /\bpreempt\b/, "a fault that holds one thread between two instructions while the others run"],
     ["fail", /^fail$/, "a fault that makes one disk call return an I/O error"],
     ["chore", /\bchores?\b/i, "a maintenance task of the system, such as a compaction, that Ordeal starts like a fault"],
   ];

@@ -27,6 +27,8 @@ public record Feature(Kind kind, String subject, String previous) implements Ser
         REPEATED_ON_ONE_NODE("twice on one node "),
         /// Two nodes logged a line with the same final number.
         REPEATED_ON_TWO_NODES("twice on two nodes "),
+        /// The event of a place in the code, for which a trigger waited.
+        PLACE("code "),
         /// A fault that took effect.
         FAULT("fault "),
         /// A "sometimes" assertion that the system has.

@@ -51,6 +51,9 @@ public final class Features {
         seen.addTwins(outcome.trace().events());
         seen.addPairs(outcome.trace().events(), kind -> kind.startsWith(Event.LOG + " "));
         seen.addPairs(outcome.trace().events(), Event::isOfDisk);
+        outcome.trace()
+                .places()
+                .forEach(place -> seen.add(Feature.Kind.PLACE.of(place.kind()), NO_TIME));
         EffectiveStrikes.listIn(outcome)
                 .forEach(
                         fault -> seen.add(Feature.ofFault(fault.kind(), fault.variant()), NO_TIME));

@@ -2,6 +2,7 @@ package dev.ordeal.search.guided;
 
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.checker.reach.RequestedFault;
+import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Upgrade;
@@ -69,6 +70,10 @@ public record Reach(
         }
         if (space.base().upgradeFrom() != null) {
             faults.put(Upgrade.KIND, search.hasTakenEffect(Feature.ofFault(Upgrade.KIND, "")));
+        }
+        if (space.preempts()) {
+            String kind = CallFault.PREEMPT.kind();
+            faults.put(kind, search.hasTakenEffect(Feature.ofFault(kind, "")));
         }
         SortedMap<String, Boolean> expected = new TreeMap<>();
         subjects(seen, Feature.Kind.EXPECTED)

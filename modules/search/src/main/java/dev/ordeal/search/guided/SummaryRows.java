@@ -38,6 +38,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                     "swizzle", " (links cut one by one)",
                     "hold", " (a delayed message)",
                     "starve", " (a stalled thread)",
+                    "preempt", " (a thread held in native x86-64 code)",
                     "fail", " (a disk error)");
 
     List<String> lines() {

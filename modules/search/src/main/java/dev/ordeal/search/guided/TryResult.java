@@ -11,6 +11,7 @@ import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.Try;
 import dev.ordeal.search.planning.HarmlessCause;
 import dev.ordeal.search.planning.Observation;
+import dev.ordeal.search.strategy.PreemptedThreads;
 import dev.ordeal.search.triage.BugId;
 import dev.ordeal.search.triage.EvidenceTime;
 import dev.ordeal.search.triage.Suspects;
@@ -20,6 +21,7 @@ import dev.ordeal.workloads.execute.Executor;
 import dev.ordeal.workloads.execute.Outcome;
 import dev.ordeal.workloads.plan.ChecksTurnedOff;
 import dev.ordeal.workloads.plan.Scenario;
+import dev.ordeal.workloads.session.ExitCode;
 import java.io.Serializable;
 import java.util.HashMap;
 import java.util.List;
@@ -59,8 +61,19 @@ record TryResult(
         SearchPage.Tested tested,
         SyscallCounter.Counts syscalls)
         implements Serializable {
+    /// Runs a try. A program that reads its own code can notice the patches of a survey of places, and is not at fault then. So a violation
+    /// of such a try counts only if it repeats without them. Otherwise the search learns no places, and preempts nothing.
     static TryResult of(Scenario plan, Executor executor) {
-        return of(plan, Try.of(plan, executor));
+        Try done = Try.of(plan, executor);
+        return of(
+                plan,
+                PreemptedThreads.disarmSurvey(plan)
+                        .filter(unpatched -> done.result() == ExitCode.VIOLATED)
+                        .map(unpatched -> Try.of(unpatched, executor))
+                        .filter(control ->
+                                control.result() != ExitCode.VIOLATED
+                                        && control.outcome().cut() == null)
+                        .orElse(done));
     }
 
     static TryResult of(Scenario plan, Try done) {

@@ -5,6 +5,7 @@ import dev.ordeal.checker.reach.RequestedFault;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.fault.AtService;
+import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
@@ -111,7 +112,9 @@ public record Space(
                         faults,
                         entry ->
                                 Tolerance.parse(entry, base).stream()
-                                        .filter(faults(base.nodes())::contains)
+                                        .filter(fault ->
+                                                fault == CallFault.PREEMPT
+                                                        || faults(base.nodes()).contains(fault))
                                         .toList()));
     }
 
@@ -195,11 +198,16 @@ public record Space(
         return Stream.concat(Stream.of(base.nodes()), others).toList();
     }
 
-    /// The faults that mean something with this number of nodes, but for the [upgrade][UpgradePlans].
+    /// The faults that mean something with this number of nodes, but for the [upgrade][UpgradePlans] and [preemptions][PreemptionTries].
     public List<Fault> faults(int nodes) {
         return Upgrade.excludedFrom(base.faults()).stream()
+                .filter(fault -> fault != CallFault.PREEMPT)
                 .filter(fault -> nodes > 1 || !needsOthers(fault))
                 .toList();
+    }
+
+    public boolean preempts() {
+        return around == null && base.faults().contains(CallFault.PREEMPT);
     }
 
     /// What the cluster could inject but no try may have, as `tolerates` names it: a kind, a variant, or a kind at one service.

@@ -82,6 +82,29 @@ public final class Swarm {
                 spec.time().toNanos());
     }
 
+    /// Draws a short load whose operations follow each other closely, on a few keys.
+    public Candidate drawDense(int nodes, Rng rng) {
+        long rate = rng.logBetween(60, 200);
+        long lengthNanos = rng.logBetween(300, 700) * SECOND / rate;
+        return drawCalm(nodes, lengthNanos, rate, (int) rng.logBetween(1, 4), rng);
+    }
+
+    /// The same for an application, on quick machines.
+    public Candidate drawDense(Calibration calibration, Rng rng) {
+        Timing timing = Timing.CALM.forApplication(0);
+        long rate = Math.clamp(SECOND / calibration.operationNanos(), 1, rng.logBetween(60, 200));
+        Size size =
+                new Size(
+                        base.nodes(),
+                        applicationClients(),
+                        rate,
+                        (int) rng.logBetween(1, 4),
+                        rng.logBetween(300, 700) * SECOND / rate,
+                        calibration.drawTimeout(timing, rng));
+        return Candidate.of(
+                scenario(spec(size, rng.seed(), drawnOptions(rng)), OperationMix.NONE, timing));
+    }
+
     /// Plans a short load without faults as `ordeal run` would, with its timeout.
     public Scenario planPlainRun(int nodes, long seed) {
         RunSpec drawn =

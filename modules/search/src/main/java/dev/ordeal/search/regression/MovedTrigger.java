@@ -12,10 +12,13 @@ import dev.ordeal.search.strategy.EventCatalog;
 import dev.ordeal.search.trace.RequestTrace;
 import dev.ordeal.search.trace.RunTrace;
 import dev.ordeal.search.trace.Step;
+import dev.ordeal.virtual.kernel.places.PlaceName;
 import dev.ordeal.virtual.world.Event;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /// A moment at which today's program can get the fault of a finding. A fix may remove the call at which that fell, or add others.
@@ -24,6 +27,8 @@ import java.util.stream.Stream;
 public record MovedTrigger(Trigger trigger, boolean mayWrite) {
     /// Further events with the same name are polls or belong to other requests, unless the request itself writes with them.
     private static final int FIRST_OCCURRENCES = 3;
+
+    private static final int FIRST_PLACES = 24;
 
     /// What the service of a strike with a trigger has done in a run.
     static RunTrace traceOf(Strike strike, Try run) {
@@ -40,6 +45,10 @@ public record MovedTrigger(Trigger trigger, boolean mayWrite) {
     /// Those that are most like the strike's own trigger come first.
     public static List<MovedTrigger> allIn(RequestTrace trace, Strike strike) {
         Trigger own = Objects.requireNonNull(strike.trigger());
+        Optional<PlaceName> place = PlaceName.parse(own.event());
+        if (place.isPresent()) {
+            return listPlacesLike(place.get());
+        }
         // A call is held or failed before it is made, and a delayed strike follows its event.
         boolean hasTwoSides = !(strike.fault() instanceof CallFault) && own.delayNanos() == 0;
         return trace.steps().stream()
@@ -60,6 +69,21 @@ public record MovedTrigger(Trigger trigger, boolean mayWrite) {
                                                 step.triggerLike(own, isAfter),
                                                 step.access().mayWrite())))
                 .toList();
+    }
+
+    /// Lists the other places of the function, in the order in which they run. In case that has another name now, as a stripped one has after
+    /// any change, some triggers wait for the same step elsewhere, or for any place.
+    private static List<MovedTrigger> listPlacesLike(PlaceName place) {
+        List<Trigger> triggers = new ArrayList<>();
+        for (int nth = 1; nth <= FIRST_PLACES; nth++) {
+            triggers.add(new Trigger(place.anyInFunction(), nth, false));
+            triggers.add(
+                    new Trigger(
+                            nth <= FIRST_OCCURRENCES ? place.inAnyFunction() : PlaceName.ANY,
+                            nth,
+                            false));
+        }
+        return triggers.stream().map(trigger -> new MovedTrigger(trigger, false)).toList();
     }
 
     private static boolean canStrikeAt(Fault fault, Step step) {

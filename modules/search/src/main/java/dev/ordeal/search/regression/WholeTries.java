@@ -23,7 +23,7 @@ final class WholeTries implements RetestPlans {
     /// One in this many variants keeps an event that the replay did not have, since it may need another leader or other times.
     private static final int VARIANTS_PER_UNMOVED = 4;
 
-    /// One in this many variants of an application moves a fault away from a call that still exists: a fix may only have moved the bug.
+    /// One in this many variants of an application or a preemption moves a fault away from an event that still exists: a fix may only have moved the bug.
     private static final int VARIANTS_PER_MOVED = 5;
 
     /// Of a plan with more strikes, only the last ones are lengthened together.
@@ -167,7 +167,7 @@ final class WholeTries implements RetestPlans {
             boolean moves =
                     isGone
                             ? turn % VARIANTS_PER_UNMOVED != VARIANTS_PER_UNMOVED - 1
-                            : stored.isApplicationTry()
+                            : (stored.isApplicationTry() || Event.isPlace(trigger.event()))
                                     && turn % VARIANTS_PER_MOVED == VARIANTS_PER_MOVED - 1;
             List<MovedTrigger> others =
                     moves

@@ -11,6 +11,7 @@ import dev.ordeal.search.coverage.Transfers;
 import dev.ordeal.search.experiment.ExperimentList;
 import dev.ordeal.search.planning.BoundsTally;
 import dev.ordeal.search.planning.Observation;
+import dev.ordeal.search.planning.PreemptionTries;
 import dev.ordeal.search.planning.SearchBounds;
 import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.planning.StartCost;
@@ -48,6 +49,7 @@ public final class StorePlanner implements TryPlanner {
     private final CatchUpPlanner catchUp;
     private final ProbedTries probed;
     private final MajorityTries majorities;
+    private final PreemptionTries preemptions;
     private final WorkShares shares = new WorkShares();
     private final List<TryGroup> leftOut =
             TryGroup.parse(System.getProperty(TryGroup.LEFT_OUT_PROPERTY, ""));
@@ -80,6 +82,7 @@ public final class StorePlanner implements TryPlanner {
         rounds = new RoundPlanner(swarm, catchUp);
         probed = new ProbedTries(swarm);
         majorities = new MajorityTries(swarm);
+        preemptions = new PreemptionTries(draws);
         for (StoreSurvey.Finished survey : kept) {
             learnSurvey(survey);
             draws.events().addAll(survey.seen().behaviours().keySet());
@@ -134,7 +137,10 @@ public final class StorePlanner implements TryPlanner {
             return new TryKind.Probed();
         }
         TryGroup group =
-                shares.select(each -> leftOut.contains(each) ? 0 : weigh(each, hasMajority));
+                preemptions.takesAllTries()
+                        ? TryGroup.PREEMPTIONS
+                        : shares.select(
+                                each -> leftOut.contains(each) ? 0 : weigh(each, hasMajority));
         int number = shares.countAssigned(group);
         return switch (group) {
             case SURVEYS, PROBES, DRAWN -> surveyNodesOr(new TryKind.Drawn(number), index);
@@ -144,6 +150,10 @@ public final class StorePlanner implements TryPlanner {
                     new TryKind.Experiments(Objects.requireNonNull(firstPass).takeTasks());
             case CATCH_UP -> new TryKind.CatchUp(number);
             case MAJORITY -> new TryKind.Majority();
+            case PREEMPTIONS ->
+                    surveys.findSurveyOfNodeCount(index)
+                            .<TryKind>map(TryKind.Survey::new)
+                            .orElseGet(() -> new TryKind.Preempting(preemptions.takeTurn(index)));
         };
     }
 
@@ -158,9 +168,12 @@ public final class StorePlanner implements TryPlanner {
                     case FIRST_PASS ->
                             firstPass != null
                                     && firstPass.hasTasks()
-                                    && shares.staysWithinThird(group);
+                                    && shares.staysWithinShare(group, 3);
                     case CATCH_UP -> CatchUpPlanner.isPossibleIn(space);
                     case MAJORITY -> hasMajority;
+                    case PREEMPTIONS ->
+                            preemptions.isPossible()
+                                    && shares.staysWithinShare(group, PreemptionTries.PARTS);
                 };
         if (!isPossible) {
             return 0;
@@ -237,6 +250,12 @@ public final class StorePlanner implements TryPlanner {
                     case TryKind.Drawn(int number) -> drawnTries.drawOneRound(index, number, rng);
                     case TryKind.Reactive _ -> drawnTries.drawReactive(index, rng);
                     case TryKind.FollowUp _ -> drawnTries.drawFollowUp(rng);
+                    case TryKind.Preempting(int number) ->
+                            preemptions.draw(
+                                    index,
+                                    rng,
+                                    () -> drawnTries.drawOneRound(index, number, rng),
+                                    () -> swarm.drawDense(nodes, rng));
                     case TryKind.Unknown _ -> surveyPlans.planShortLoad(nodes);
                 };
         return leavesOutRestarts ? removeRestarts(drawn) : drawn;
@@ -267,7 +286,12 @@ public final class StorePlanner implements TryPlanner {
     @Override
     public boolean canContinue(int index) {
         return switch (kindOf(index)) {
-            case TryKind.Survey _, TryKind.Probed _, TryKind.Majority _, TryKind.Unknown _ -> false;
+            case TryKind.Survey _,
+                    TryKind.Probed _,
+                    TryKind.Majority _,
+                    TryKind.Preempting _,
+                    TryKind.Unknown _ ->
+                    false;
             case TryKind.SizeTrial _,
                     TryKind.Variant _,
                     TryKind.Drawn _,
@@ -311,8 +335,11 @@ public final class StorePlanner implements TryPlanner {
         TryKind kind = kindOf(index);
         shares.count(
                 TryGroup.of(kind),
-                syscalls + findStartCost(seen).map(StartCost::inCallsOfLoad).orElse(0L));
+                syscalls
+                        + findStartCost(seen).map(StartCost::inCallsOfLoad).orElse(0L)
+                        + PreemptionTries.estimateCallsOfSurvey(seen));
         probed.learn(seen);
+        preemptions.count(index, seen, syscalls);
         if (kind instanceof TryKind.SizeTrial(var trial)) {
             sizes.count(trial, seen);
         }

@@ -14,7 +14,9 @@ enum TryGroup {
     FOLLOW_UPS(17, 2),
     FIRST_PASS(20, 3),
     CATCH_UP(10, 3),
-    MAJORITY(5, 2);
+    MAJORITY(5, 2),
+    /// Only programs with native threads have these, in addition to the hundred percent.
+    PREEMPTIONS(25, 2);
 
     /// The system property with which a measurement leaves groups out, such as `first-pass,majority`. It is not for users.
     static final String LEFT_OUT_PROPERTY = "ordeal.search.without";
@@ -40,6 +42,7 @@ enum TryGroup {
             case TryKind.Experiments _ -> FIRST_PASS;
             case TryKind.CatchUp _ -> CATCH_UP;
             case TryKind.Majority _ -> MAJORITY;
+            case TryKind.Preempting _ -> PREEMPTIONS;
         };
     }
 

@@ -39,6 +39,11 @@ public sealed interface TryKind {
     /// It takes nodes away until the others serve: see [MajorityTries].
     record Majority() implements TryKind {}
 
+    /// It preempts threads: see [dev.ordeal.search.planning.PreemptionTries].
+    ///
+    /// @param number how many such tries came before it
+    record Preempting(int number) implements TryKind {}
+
     /// An earlier release has run it, with a plan that is not known any more.
     record Unknown() implements TryKind {}
 }

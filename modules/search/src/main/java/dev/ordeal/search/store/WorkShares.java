@@ -34,14 +34,14 @@ final class WorkShares {
                 .orElse(TryGroup.DRAWN);
     }
 
-    /// Whether a group would still have at most a third of all work with another try.
-    boolean staysWithinThird(TryGroup group) {
+    /// Whether a group would still have at most one part in so many of all work with another try.
+    boolean staysWithinShare(TryGroup group, int parts) {
         double ofOthers =
                 Stream.of(TryGroup.values())
                         .filter(other -> other != group)
                         .mapToDouble(other -> estimateWork(other, 0))
                         .sum();
-        return 2 * estimateWork(group, 1) <= ofOthers;
+        return (parts - 1) * estimateWork(group, 1) <= ofOthers;
     }
 
     void assign(TryGroup group) {

@@ -2,6 +2,7 @@ package dev.ordeal.search.strategy;
 
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.coverage.Feature;
+import dev.ordeal.virtual.kernel.places.PlaceName;
 import dev.ordeal.virtual.protocol.Shapes;
 import dev.ordeal.virtual.world.Event;
 import java.util.ArrayList;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 public final class EventCatalog {
     /// Half of all draws are among the first sorts of a group, because very many sorts are mostly noise.
     private static final int FIRST_SORTS = 24;
+
+    public final PlaceCatalog places = new PlaceCatalog();
 
     private final List<String> ofDisk = new ArrayList<>();
     private final List<String> sends = new ArrayList<>();
@@ -39,10 +42,11 @@ public final class EventCatalog {
     /// Adds the kinds of event among these features.
     public void addAll(Collection<Feature> features) {
         for (Feature feature : features) {
-            if (feature.kind() == Feature.Kind.EVENT) {
-                add(feature.subject());
-            } else if (feature.kind() == Feature.Kind.START_EVENT) {
-                addOfStart(feature.subject());
+            switch (feature.kind()) {
+                case EVENT -> add(feature.subject());
+                case START_EVENT -> addOfStart(feature.subject());
+                case PLACE -> PlaceName.parse(feature.subject()).ifPresent(places::add);
+                default -> {}
             }
         }
     }

@@ -218,6 +218,11 @@ public final class Weights {
     // OutsideFailures
     public static final int OUTSIDE_FAILURES = 12;
 
+    // PreemptedThreads
+    static final int PLACE_AT_SHARED_DATA = 5;
+    static final int PLACE_BY_PACKAGE_PERCENT = 50;
+    public static final int PREEMPT_BESIDE_OTHERS_PERCENT = 30;
+
     // StarvedThreads
     public static final int STARVED_THREADS = 2;
     public static final int STARVE_AT_DISK_EVENT_PERCENT = 70;

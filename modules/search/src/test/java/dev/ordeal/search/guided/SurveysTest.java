@@ -129,7 +129,12 @@ final class SurveysTest {
 
         assertThat(plans.getFirst().endsFaultsAtFailover()).isTrue();
         assertThat(plans.subList(0, 9)).allMatch(plan -> plan.spec().nodes() == 3);
-        List<Integer> sizes = plans.stream().map(plan -> plan.spec().nodes()).toList();
+        // A trial of keys has the system's usual number of nodes, which needs no survey.
+        List<Integer> sizes =
+                IntStream.range(0, plans.size())
+                        .mapToObj(i ->
+                                search.planner.testsDataSize(i) ? 3 : plans.get(i).spec().nodes())
+                        .toList();
         assertThat(sizes).contains(1, 5);
         assertThat(listSurveys(search))
                 .isEqualTo(sizes.stream().distinct().map(sizes::indexOf).toList());

@@ -261,6 +261,8 @@ final class FaultsInForce {
             }
             case Injection.ClockSkew skewed when isNew -> onClocks(() -> clocks.strike(skewed));
             case Injection.AtCall call -> workers.change(() -> diskFaults.strike(call));
+            case Injection.Preempted preempted ->
+                    workers.change(() -> host.supervisor().orElseThrow().strike(preempted));
             case Injection.AtOutside outside -> outages.strike(outside);
             case Injection.Lost(var victims) when mayLose(victims) ->
                     change(() -> victims.forEach(lives::abandon));
@@ -351,6 +353,8 @@ final class FaultsInForce {
                     change().thenCompose(done -> onClocks(() -> clocks.heal(skewed)));
             case Injection.AtCall call ->
                     workers.change(() -> diskFaults.heal(call)).thenCompose(lifted -> change());
+            case Injection.Preempted preempted ->
+                    workers.change(() -> host.supervisor().orElseThrow().heal(preempted));
             case Injection.Silenced silenced -> recovering(changePower(Set.of()));
             case Injection.AtConnections tcp ->
                     workers.change(() -> host.tcp().orElseThrow().heal(tcp));
@@ -562,6 +566,9 @@ final class FaultsInForce {
                                 isInForce == expectEffect,
                                 (isInForce ? "a" : "no") + " call of " + call.node() + " has it"));
             }
+            case Injection.Preempted preempted ->
+                    CompletableFuture.completedFuture(
+                            host.supervisor().orElseThrow().probe(preempted, expectEffect));
             case Injection.AtOutside outside -> outages.probe(outside, expectEffect);
             case Injection.Maintained chore -> chores.probe(chore, expectEffect);
             case Injection.Steps steps -> defined.probe(steps, expectEffect);
@@ -594,6 +601,7 @@ final class FaultsInForce {
     /// Whether its effect depends on the nodes. The simulation carries out all others itself.
     private static boolean mayFail(Injection injection) {
         return injection instanceof Injection.AtCall
+                || injection instanceof Injection.Preempted
                 || injection instanceof Injection.AtOutside
                 || injection instanceof Injection.Maintained
                 || injection instanceof Injection.Reconfigured

@@ -82,6 +82,9 @@ record LiveControls(TestedSystem system, NodeHost host) {
             case BREAKPOINT ->
                     Optional.of("only --cluster virtual can hold a node in a system call")
                             .filter(why -> host.supervisor().isEmpty());
+            case PREEMPT ->
+                    Optional.of("only --cluster virtual can preempt a thread")
+                            .filter(why -> host.supervisor().isEmpty());
             case OUTSIDE ->
                     Optional.of(
                                     system.name()

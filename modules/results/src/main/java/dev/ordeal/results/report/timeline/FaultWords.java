@@ -69,7 +69,7 @@ public record FaultWords(Timeline.Strike strike, boolean isPast) {
         }
         return switch (new FaultWords(strike, true).findKind()) {
             case "pause" -> strike.where() + " went on";
-            case "starve" -> "the thread went on";
+            case "starve", "preempt" -> "the thread went on";
             case "hold" -> "the message was let through";
             case "partition" -> "the partition ended";
             case "upgrade" -> "the upgrade ended";
@@ -131,6 +131,8 @@ public record FaultWords(Timeline.Strike strike, boolean isPast) {
             case "pause" -> nodesAre + "paused" + lasting();
             case "hold" -> "a message of " + where + is() + "held back" + lasting();
             case "starve" -> "a thread of " + where + is() + "stalled" + lasting();
+            case "preempt" ->
+                    "a thread of " + where + is() + "preempted" + lasting() + describePlace();
             case "fail" -> "a disk call of " + where + is() + "refused with an I/O error";
             case "partition" ->
                     "the network"
@@ -156,6 +158,13 @@ public record FaultWords(Timeline.Strike strike, boolean isPast) {
                             : byName();
             default -> byName();
         };
+    }
+
+    /// Returns where a thread was preempted and what ran meanwhile, as its probe has told.
+    private String describePlace() {
+        return isPast && Boolean.TRUE.equals(strike.effective())
+                ? " (" + String.join("; ", strike.evidence()) + ")"
+                : "";
     }
 
     private String ofOutside() {

@@ -19,6 +19,7 @@ import dev.ordeal.search.experiment.ListedExperiment;
 import dev.ordeal.search.experiment.Share;
 import dev.ordeal.search.planning.BoundsTally;
 import dev.ordeal.search.planning.Observation;
+import dev.ordeal.search.planning.PreemptionTries;
 import dev.ordeal.search.planning.SearchBounds;
 import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.planning.StrikeDraws;
@@ -80,6 +81,8 @@ public final class ApplicationPlanner implements TryPlanner {
 
     private enum Other implements Assignment {
         SURVEY,
+        /// See [PreemptionTries].
+        PREEMPTING,
         /// A stored try whose plan is unknown.
         UNKNOWN
     }
@@ -94,6 +97,7 @@ public final class ApplicationPlanner implements TryPlanner {
     private final ExperimentList list;
     private final StrikeDraws draws;
     private final Crowds crowds;
+    private final PreemptionTries preemptions;
     private final GridTally struck = new GridTally();
     private final List<Fault> faults;
 
@@ -124,6 +128,7 @@ public final class ApplicationPlanner implements TryPlanner {
 
         faults = space.faults(space.base().nodes());
         crowds = new Crowds(space, swarm);
+        preemptions = new PreemptionTries(draws);
         grid = crowds.grid;
         Share share = space.share();
         sharesSurvey = space.checksSerially() && hasEpisodes() && space.ownChecks().isEmpty();
@@ -264,6 +269,7 @@ public final class ApplicationPlanner implements TryPlanner {
         ApplicationMeasurements measured = seen.measurements().application();
         Assignment assignment = assignments.get(index);
         boolean hasVerdict = seen.hasVerdict();
+        preemptions.count(index, seen, syscalls);
         if (serial != null) {
             serial.noteWrites(measured.writes());
         }
@@ -368,6 +374,9 @@ public final class ApplicationPlanner implements TryPlanner {
                 break;
             } else if (endsGeneration(index - first)) {
                 break;
+            } else if (preemptions.isDue(index)) {
+                var _ = preemptions.takeTurn(index);
+                assignments.add(Other.PREEMPTING);
             } else if (upgrades != null
                     && (faults.isEmpty() || ++turns % TRIES_PER_LATER_COMPARISON == 0)) {
                 assignments.add(new OfUpgrade(upgrades, comparisons++));
@@ -479,6 +488,14 @@ public final class ApplicationPlanner implements TryPlanner {
         }
         if (assignment instanceof OfPass(var turn)) {
             return Optional.of(Candidate.of(episodes(turn, rng)));
+        }
+        if (assignment == Other.PREEMPTING) {
+            return Optional.of(
+                    preemptions.draw(
+                            index,
+                            rng,
+                            () -> drawFromStrategies(index),
+                            () -> swarm.drawDense(calibration(), rng)));
         }
         return crowds.draw(crowdOf(index), index);
     }

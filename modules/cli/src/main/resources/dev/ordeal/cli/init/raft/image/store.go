@@ -11,6 +11,7 @@
 package main
 
 import (
+	"bytes"
 	"encoding/json"
 	"flag"
 	"io"
@@ -38,12 +39,32 @@ var (
 	logEntries     = flag.Uint64("log-entries", 8192, "take a snapshot after this many entries, and keep as many in the log")
 	batchEntries   = flag.Int("batch-entries", 64, "send at most this many entries in one message")
 	fastHeartbeats = flag.Bool("fast-heartbeats", false, "a bug of the library: handle heartbeats beside the main loop")
+	earlyUnlock    = flag.Bool("early-unlock", false, "a bug: release the buffer of commands before its content is copied")
 )
 
 const timeout = time.Second
 
 type command struct {
 	Op, Key, Value, Was string
+}
+
+// commands is the buffer in which all requests encode their commands.
+var commands struct {
+	sync.Mutex
+	bytes.Buffer
+}
+
+func encode(c command) []byte {
+	commands.Lock()
+	commands.Reset()
+	check(json.NewEncoder(&commands).Encode(c))
+	entry := commands.Bytes()
+	if *earlyUnlock {
+		commands.Unlock()
+	} else {
+		defer commands.Unlock()
+	}
+	return append([]byte(nil), entry...)
 }
 
 type response struct {
@@ -135,9 +156,7 @@ func (s server) keys(w http.ResponseWriter, r *http.Request) response {
 	if s.raft.State() != raft.Leader {
 		return s.redirect(w, r)
 	}
-	entry, err := json.Marshal(c)
-	check(err)
-	commit := s.raft.Apply(entry, timeout)
+	commit := s.raft.Apply(encode(c), timeout)
 	if c.Op == "write" && *earlyAck {
 		return response{http.StatusOK, ""}
 	}
