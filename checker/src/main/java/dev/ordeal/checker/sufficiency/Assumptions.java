@@ -177,7 +177,8 @@ public final class Assumptions {
                                 operations.refused());
         if (!run.expectations().faults().isEmpty()) {
             tested +=
-                    ", %s of %s faults took effect".formatted(faults.effective(), faults.planned());
+                    ", %s of %s faults took effect"
+                            .formatted(faults.effective(), faults.countDue());
         }
         if (isolationNanos > 0) {
             tested += "; the longest isolation lasted " + Descriptions.length(isolationNanos);

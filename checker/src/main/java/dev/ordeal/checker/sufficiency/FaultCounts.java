@@ -1,5 +1,7 @@
 package dev.ordeal.checker.sufficiency;
 
+import static dev.ordeal.checker.history.NemesisEvent.FaultSkipped.LOAD_OVER;
+
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
@@ -30,14 +32,24 @@ public record FaultCounts(List<Kind> kinds) {
             return struck + skipped.values().stream().mapToInt(Integer::intValue).sum();
         }
 
-        /// `partition: 3 of 4 effective, 1 skipped (the load was over)`.
+        /// Counts the planned strikes without those that were dropped because the load was over.
+        int countDue() {
+            return planned() - skipped.getOrDefault(LOAD_OVER, 0);
+        }
+
+        /// `partition: 3 of 4 effective, 1 skipped (no node says that it leads), 2 more dropped (the load was over)`.
         public String sentence() {
-            String counts = "%s: %s of %s effective".formatted(kind, effective, planned());
+            String counts = "%s: %s of %s effective".formatted(kind, effective, countDue());
             if (forProbes > 0) {
                 counts += ", %s of them added by Ordeal to provoke bugs".formatted(forProbes);
             }
             for (var reason : skipped.entrySet()) {
-                counts += ", %s skipped (%s)".formatted(reason.getValue(), reason.getKey());
+                if (!reason.getKey().equals(LOAD_OVER)) {
+                    counts += ", %s skipped (%s)".formatted(reason.getValue(), reason.getKey());
+                }
+            }
+            if (skipped.containsKey(LOAD_OVER)) {
+                counts += ", %s more dropped (%s)".formatted(skipped.get(LOAD_OVER), LOAD_OVER);
             }
             return counts;
         }
@@ -86,6 +98,11 @@ public record FaultCounts(List<Kind> kinds) {
 
     public int planned() {
         return kinds.stream().mapToInt(Kind::planned).sum();
+    }
+
+    /// Counts the planned strikes without those that were dropped because the load was over.
+    public int countDue() {
+        return kinds.stream().mapToInt(Kind::countDue).sum();
     }
 
     /// Lists the distinct reasons for which strikes were skipped.

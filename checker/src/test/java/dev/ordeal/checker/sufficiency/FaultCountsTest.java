@@ -81,10 +81,11 @@ final class FaultCountsTest {
                         new FaultSkipped(3, fault(4, "kill"), "the load was over"),
                         new FaultSkipped(3, fault(5, "pause"), "no node says that it leads"));
         assertThat(counts.planned()).isEqualTo(5);
+        assertThat(counts.countDue()).isEqualTo(3);
         assertThat(counts.struck()).isEqualTo(2);
         assertThat(counts.effective()).isEqualTo(1);
         assertThat(counts.sentence("kill"))
-                .isEqualTo("kill: 1 of 4 effective, 2 skipped (the load was over)");
+                .isEqualTo("kill: 1 of 2 effective, 2 more dropped (the load was over)");
         assertThat(counts.sentence("pause"))
                 .isEqualTo("pause: 0 of 1 effective, 1 skipped (no node says that it leads)");
         assertThat(counts.sentence("clock")).isEqualTo("clock: the run was too short to plan one");

@@ -214,7 +214,7 @@ final class PageData {
         totals.put("failed", all.count(Outcome.FAILED));
         totals.put("unknown", all.count(Outcome.UNKNOWN));
         FaultCounts faults = FaultCounts.of(history);
-        totals.put("strikes", faults.planned());
+        totals.put("strikes", faults.countDue());
         totals.put("effective", faults.effective());
         totals.put("forProbes", faults.forProbes());
         totals.put("p50Nanos", history.timed() ? all.latency(50) : null);

@@ -428,7 +428,7 @@ public final class TextReport {
             return;
         }
         FaultCounts counts = FaultCounts.of(history);
-        String effective = counts.effective() + " of " + counts.planned();
+        String effective = counts.effective() + " of " + counts.countDue();
         line("\nFaults: " + effective + " took effect");
         counts.kinds().forEach(kind -> line("  " + kind.sentence()));
         StrikeReport.of(history).remarks().forEach(remark -> line("  " + remark));
