@@ -124,6 +124,18 @@ public record Timeline(
             return effects.takesDown() && !effects.has(StrikeEffect.REPLACES_PROGRAM);
         }
 
+        /// The name of its colour on the page.
+        @JsonProperty("ink")
+        String selectInk() {
+            if (takesDown()) {
+                return "kill";
+            }
+            if (effects.has(StrikeEffect.CUTS_LINKS)) {
+                return "partition";
+            }
+            return effects.has(StrikeEffect.PAUSES) ? "pause" : "other";
+        }
+
         /// Whether it acts on the disks or files of its nodes, other than by a power failure.
         public boolean touchesDisk() {
             return effects.hasAny(

@@ -111,10 +111,6 @@ const page = (() => {
     if (outcome === UNKNOWN) target.append(svg("line", { x1: x, x2: x, y1: y, y2: y + height, stroke: ink, "stroke-width": 2 }));
     return bar;
   }
-  function kindOf(fault) {
-    const kind = fault.split(/[ :]/)[0];
-    return ["partition", "kill", "pause"].includes(kind) ? kind : "other";
-  }
 
   // ---------------------------------------------------------------- header
   /** Breadcrumbs lead up from `runs/NAME`. The link `latest` is one level higher, and a run that was copied elsewhere has nothing above it. */
@@ -341,7 +337,7 @@ const page = (() => {
       const picture = svg("svg", { viewBox: [width - visible, 0, visible, height].join(" "), preserveAspectRatio: "none", role: "img", "aria-label": "The whole run; the framed part is shown below" });
       const b = run.steps, all = b.ok.map((n, i) => n + b.failed[i] + b.unknown[i]), most = Math.max(1, ...all), step = b.widthNanos / end * width;
       picture.append(svg("path", { d: "M0," + height + all.map((n, i) => "L" + (i * step).toFixed(1) + "," + (height - n / most * 20).toFixed(1) + "H" + ((i + 1) * step).toFixed(1)).join("") + "V" + height + "Z", fill: color("ok"), "fill-opacity": 0.3 }));
-      for (const s of run.strikes) if (s.from !== null) picture.append(svg("rect", { x: s.from / end * width, width: Math.max(2, (s.to - s.from) / end * width), y: 2, height: 5, fill: color(kindOf(s.fault)) }));
+      for (const s of run.strikes) if (s.from !== null) picture.append(svg("rect", { x: s.from / end * width, width: Math.max(2, (s.to - s.from) / end * width), y: 2, height: 5, fill: color(s.ink) }));
       for (const s of incidents) picture.append(svg("rect", { x: s.from / end * width, width: Math.max(2, (s.to - s.from) / end * width), y: 0, height, fill: color("undecided"), "fill-opacity": 0.35 }));
       for (const one of seen) picture.append(svg("rect", { x: one.to / end * width - 1, width: 2.5, y: 0, height, fill: color("violated") }));
       picture.append(svg("rect", { x: view.from / end * width + 1, width: Math.max(3, (view.to - view.from) / end * width - 2), y: 1, height: height - 2, fill: "none", stroke: color("ink"), "stroke-width": 1.5, rx: 3 }));
@@ -374,7 +370,7 @@ const page = (() => {
         g.beginPath(); g.rect(area.left, area.top, area.width, area.height); g.clip();
         for (const s of run.strikes) {
           if (s.from === null || s.skipped) continue;
-          g.globalAlpha = 0.1; g.fillStyle = color(kindOf(s.fault));
+          g.globalAlpha = 0.1; g.fillStyle = color(s.ink);
           g.fillRect(x(s.from), area.top, Math.max(1, x(s.to) - x(s.from)), area.height);
         }
         g.globalAlpha = 0.25; g.fillStyle = color("undecided");
@@ -427,7 +423,7 @@ const page = (() => {
 
   const page = {
     run, el, svg, color, widthOf, fit, count, plural, clip, begin, end, unit, at, span, ticks, OK, FAILED, UNKNOWN, OUTCOMES, operations, evidence, incidents,
-    core, showTip, hideTip, withTip, describe, fresh, hatch, sample, sampleBar, outcomeBar, kindOf, badge, pairs, table, pictures,
+    core, showTip, hideTip, withTip, describe, fresh, hatch, sample, sampleBar, outcomeBar, badge, pairs, table, pictures,
     view, choice, choose, redraws, setView, zoomTo, zoomToEvidence, describeCaller, drawView, scale, strikeWords, strikeTip, violations, axis, timePanel, chart, section,
     drawSections, store, filter, opening, overlapsView, changeView, timeAround, linkToStrike,
   };

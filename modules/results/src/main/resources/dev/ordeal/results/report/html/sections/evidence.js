@@ -1,7 +1,7 @@
 (body, data, page) => {
   const {
     run, el, svg, color, widthOf, fit, count, plural, unit, at, span, OK, FAILED, UNKNOWN, OUTCOMES, operations, evidence, withTip, describe,
-    sample, sampleBar, outcomeBar, kindOf, badge, table, pictures, describeCaller, strikeWords, strikeTip,
+    sample, sampleBar, outcomeBar, badge, table, pictures, describeCaller, strikeWords, strikeTip,
   } = page;
   const MAX_AROUND = 400;
   const { isTransaction, nameOf } = OperationStore;
@@ -262,7 +262,7 @@
       body.append(svg("text", { x: 14, y: y + 17, "font-size": 11.5, fill: color("muted") }, narrow ? "faults" : "faults in force"));
       const free = [];
       for (const s of strikes) {
-        const start = x(s.from), stop = Math.max(x(s.to), start + 4), ink = color(kindOf(s.fault));
+        const start = x(s.from), stop = Math.max(x(s.to), start + 4), ink = color(s.ink);
         // A short fault has its label beside it.
         const words = fit(strikeWords(s), right - left - 14, 11.5), length = widthOf(words, 11.5) + 14;
         const labelX = length <= stop - start ? start : stop + length <= width ? stop : Math.max(left, start - length);

@@ -1,6 +1,6 @@
 (body, data, page) => {
   const {
-    run, el, svg, color, widthOf, fit, end, at, span, withTip, fresh, hatch, kindOf, view, redraws, scale, strikeTip, violations,
+    run, el, svg, color, widthOf, fit, end, at, span, withTip, fresh, hatch, view, redraws, scale, strikeTip, violations,
     axis, timePanel,
   } = page;
   const MAX_LISTED = 40;
@@ -79,7 +79,7 @@
         if (row < 0) row = rows.push(0) - 1;
         rows[row] = s.to;
         if (!visible(s.from, s.to)) continue;
-        const a = Math.max(x.left - 4, x(s.from)), b = Math.min(x.right + 4, x(s.to)), w = Math.max(3, b - a), top = y + row * 24, ink = color(kindOf(s.fault));
+        const a = Math.max(x.left - 4, x(s.from)), b = Math.min(x.right + 4, x(s.to)), w = Math.max(3, b - a), top = y + row * 24, ink = color(s.ink);
         const group = svg("g", zoomsTo(s), svg("rect", { x: a, y: top, width: w, height: 20, rx: 3, fill: s.effective === true ? ink : "transparent", "fill-opacity": 0.22, stroke: ink, "stroke-dasharray": s.effective === true ? null : "4 3" }));
         const sign = s.skipped ? "skipped" : s.effective === true ? "✓" : s.effective === false ? "no effect" : "?";
         const variant = s.fault.slice(kind.length + 1), place = s.where ? " (" + s.where + ") " : " ", withoutPlace = `${s.mark}: ${variant} ${sign}`;

@@ -1,7 +1,7 @@
 (body, data, page) => {
   const {
     run, el, svg, color, fit, count, plural, unit, ticks, OK, FAILED, UNKNOWN, OUTCOMES, store, filter, core, showTip, hideTip, describe,
-    outcomeBar, kindOf, view, redraws, drawView, scale, timePanel,
+    outcomeBar, view, redraws, drawView, scale, timePanel,
   } = page;
   /** More operations in the view are drawn as shades. */
   const MAX_BARS = 25000;
@@ -90,7 +90,7 @@
     g.beginPath(); g.rect(x.left, 0, x.right - x.left, floor + 2); g.clip();
     for (const s of run.strikes) {
       if (s.from === null || s.skipped) continue;
-      g.globalAlpha = 0.09; g.fillStyle = color(kindOf(s.fault)); g.fillRect(x(s.from), top, Math.max(1, x(s.to) - x(s.from)), floor - top);
+      g.globalAlpha = 0.09; g.fillStyle = color(s.ink); g.fillRect(x(s.from), top, Math.max(1, x(s.to) - x(s.from)), floor - top);
     }
     g.globalAlpha = 0.25; g.fillStyle = color("undecided");
     for (const s of page.incidents) g.fillRect(x(s.from), top, Math.max(1, x(s.to) - x(s.from)), floor - top);
