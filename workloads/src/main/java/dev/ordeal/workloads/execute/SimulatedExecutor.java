@@ -45,6 +45,9 @@ public record SimulatedExecutor(Cancellation cancellation) implements Executor {
     /// Added to the seconds of load, because the start and the end of a run are work too.
     private static final long START_SECONDS = 5;
 
+    /// Added for each held strike, which may last a minute beyond the load. A correct service needs no more steps in that minute.
+    private static final long HELD_STRIKE_SECONDS = 4;
+
     /// A placeholder for the directory of nodes that write no files.
     private static final Path IN_MEMORY = Path.of("simulated");
 
@@ -115,7 +118,7 @@ public record SimulatedExecutor(Cancellation cancellation) implements Executor {
                     cluster,
                     time,
                     ORIGIN_NANOS,
-                    runner -> carryOut(session.plan().spec(), runner, time, directory::publish));
+                    runner -> carryOut(session.plan(), runner, time, directory::publish));
         }
         RunInputs.write(directory, session.plan());
         SetupRecorder.write(directory, session.plan(), ClusterSetup.NONE);
@@ -142,8 +145,10 @@ public record SimulatedExecutor(Cancellation cancellation) implements Executor {
     /// Carries out a simulated run. If the nodes work without end, or never answer, the record says so and has no end.
     ///
     /// @param onStart called when the cluster has started
-    public static void carryOut(RunSpec spec, Runner runner, VirtualTime time, Runnable onStart) {
-        long seconds = spec.time().toSeconds() + START_SECONDS;
+    public static void carryOut(Scenario plan, Runner runner, VirtualTime time, Runnable onStart) {
+        RunSpec spec = plan.spec();
+        long held = plan.strikes().stream().filter(plan.rules().probes()::holds).count();
+        long seconds = spec.time().toSeconds() + START_SECONDS + held * HELD_STRIKE_SECONDS;
         long most = MOST_STEPS * spec.nodes() * spec.nodes() * seconds;
         try {
             time.runUntil(runner.start(), most);
@@ -163,7 +168,7 @@ public record SimulatedExecutor(Cancellation cancellation) implements Executor {
     private static Runner carryOut(
             Scenario plan, SimulatedCluster cluster, VirtualTime time, HistoryLog history) {
         Runner runner = new Runner(plan, cluster, history, ORIGIN_NANOS);
-        carryOut(plan.spec(), runner, time, () -> {});
+        carryOut(plan, runner, time, () -> {});
         return runner;
     }
 }

@@ -17,7 +17,7 @@ final class WrittenRun {
         try (Cluster cluster = Simulation.cluster(scenario, nodes, time);
                 HistoryWriter writer = new HistoryWriter(history)) {
             Runner runner = new Runner(scenario, cluster, writer, SimulatedExecutor.ORIGIN_NANOS);
-            SimulatedExecutor.carryOut(scenario.spec(), runner, time, () -> {});
+            SimulatedExecutor.carryOut(scenario, runner, time, () -> {});
         }
     }
 }
