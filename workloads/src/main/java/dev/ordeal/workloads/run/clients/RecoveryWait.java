@@ -7,6 +7,7 @@ import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.control.LoadTime;
 import dev.ordeal.workloads.run.control.OpenWaits;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,9 @@ public final class RecoveryWait {
     /// The same during a long isolation.
     private static final long LIGHT_LOAD_NANOS = 1_000 * MILLI;
 
+    /// The shortest time between two operations of a [thinned][#thinLoadWhile] load. Even a brief strike still meets some.
+    private static final long THIN_LOAD_NANOS = 25 * MILLI;
+
     private static final long POLL_NANOS = 50 * MILLI;
 
     private final LongSupplier answers;
@@ -39,6 +43,8 @@ public final class RecoveryWait {
 
     private boolean isSilent;
     private boolean isLoadLight;
+    private BooleanSupplier isLoadThinned = () -> false;
+    private long nextThinnedNanos = Long.MIN_VALUE;
     private CompletableFuture<Void> recovered = completedFuture(null);
     private long nextOperationNanos = Long.MIN_VALUE;
     private long lostNanos;
@@ -105,8 +111,17 @@ public final class RecoveryWait {
         if (isThrottled && nowNanos < nextOperationNanos) {
             return false;
         }
+        if (nowNanos < nextThinnedNanos && isLoadThinned.getAsBoolean()) {
+            return false;
+        }
+        nextThinnedNanos = nowNanos + THIN_LOAD_NANOS;
         nextOperationNanos = nowNanos + (isLoadLight ? LIGHT_LOAD_NANOS : TRICKLE_NANOS);
         return true;
+    }
+
+    /// Limits the load to 40 operations a second whenever a condition holds.
+    public void thinLoadWhile(BooleanSupplier condition) {
+        isLoadThinned = condition;
     }
 
     /// Lowers the load further while a probe delays the strikes for very long, or ends that.

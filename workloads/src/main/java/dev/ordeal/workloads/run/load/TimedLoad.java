@@ -70,6 +70,10 @@ final class TimedLoad implements Load {
         if (scenario.plan().requests().hasOptionalStrikes() && !cluster.isExact()) {
             order = new RequiredFirst(scenario, traffic.recoveryWait(), time);
             timetable.follow(order);
+            // Each operation costs a simulated program milliseconds of CPU.
+            if (spec.cluster().isVirtual()) {
+                traffic.recoveryWait().thinLoadWhile(order::isLoadBeyondTime);
+            }
         }
         var _ = cluster.scheduler().after(plannedNanos, this::finishOrExtend);
         return timetable

@@ -94,7 +94,10 @@ final class Isolations {
                 calls.knowsOperations() && !scenario.rules().probes().probesFreshKeys();
         this.longIsolations =
                 new LongIsolations(
-                        cluster, recovery, !spec.cluster().isRealTime() && !hasFixedKeys);
+                        cluster,
+                        recovery,
+                        !spec.cluster().isRealTime() && !hasFixedKeys,
+                        spec.time());
         this.cluster = cluster;
         this.recorder = recorder;
         this.calls = calls;

@@ -6,6 +6,7 @@ import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.workloads.plan.HardestCasePlan;
 import dev.ordeal.workloads.run.clients.RecoveryWait;
 import dev.ordeal.workloads.run.control.LoadTime;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -24,17 +25,27 @@ final class LongIsolations {
     private static final long FURTHER_ROUND_NANOS = 8 * SECOND;
 
     /// The system calls of all programs that one long isolation may take. Unlike CPU time, their number is the same in each run.
+    /// A short run gets fewer, because the isolations would otherwise take most of its CPU time.
+    private static final long SYSTEM_CALLS_PER_SECOND_OF_LOAD = 2_000;
+
+    private static final long MIN_SYSTEM_CALLS = 30_000;
     private static final long MAX_SYSTEM_CALLS = 60_000;
 
     private final Cluster cluster;
     private final RecoveryWait recovery;
     private final boolean areAllowed;
+    private final long systemCalls;
     private final Set<String> testedRoles = new HashSet<>();
 
-    LongIsolations(Cluster cluster, RecoveryWait recovery, boolean areAllowed) {
+    LongIsolations(Cluster cluster, RecoveryWait recovery, boolean areAllowed, Duration loadTime) {
         this.cluster = cluster;
         this.recovery = recovery;
         this.areAllowed = areAllowed;
+        this.systemCalls =
+                Math.clamp(
+                        SYSTEM_CALLS_PER_SECOND_OF_LOAD * loadTime.toSeconds(),
+                        MIN_SYSTEM_CALLS,
+                        MAX_SYSTEM_CALLS);
     }
 
     /// Whether the next cut of nodes with this role is to be a long one.
@@ -49,7 +60,7 @@ final class LongIsolations {
     /// @param time ends with the strike
     CompletableFuture<Boolean> run(
             String role, IsolationProbe probe, long inForceNanos, LoadTime time) {
-        long callLimit = cluster.systemCalls() + MAX_SYSTEM_CALLS;
+        long callLimit = cluster.systemCalls() + systemCalls;
         long lastNanos = inForceNanos + HardestCasePlan.LONG_ISOLATION_NANOS;
         // After a slow failover, the late round has come later than the further one would.
         long furtherNanos =

@@ -73,6 +73,11 @@ public final class RequiredFirst implements StrikeOrder {
         return plannedNanos - measureUsedNanos();
     }
 
+    /// Whether the load goes on beyond `--time` at the moment: for a probe, or because required strikes are left.
+    public boolean isLoadBeyondTime() {
+        return recovery.isDelayed() || measureRemainingLoadNanos() <= 0;
+    }
+
     /// When the last required strike was lifted, or the load began if none was.
     public long lastLiftedNanos() {
         return lastLiftedNanos;
