@@ -3,6 +3,7 @@ package dev.ordeal.checker;
 import dev.ordeal.checker.commit.CommitRules;
 import dev.ordeal.checker.commit.Divergence;
 import dev.ordeal.checker.commit.ElectionRules;
+import dev.ordeal.checker.nodes.RepeatedAnswers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -26,6 +27,7 @@ public enum Severity {
     private static final Set<String> LOSSES =
             Set.of(
                     CommitRules.ACKNOWLEDGED,
+                    RepeatedAnswers.APPLIED,
                     "lost",
                     Damage.LOST_WRITE,
                     "lost commit",

@@ -6,18 +6,22 @@ import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.BiPredicate;
 
 /// Tells which nodes of a cluster reach each other while some links are cut.
 public record Connectivity(Collection<String> nodes, Collection<Direction> cut) {
-    /// Finds the nodes that the messages of one node can reach, also by way of others. They include that node.
-    public Set<String> findReceivers(String sender) {
-        return traverse(sender, this::carries);
-    }
-
     /// Finds the nodes with which one node can exchange messages, also by way of others. They include that node.
-    public Set<String> findComponent(String node) {
-        return traverse(node, this::connects);
+    public Set<String> findComponent(String start) {
+        Set<String> reached = new HashSet<>(Set.of(start));
+        Deque<String> unvisited = new ArrayDeque<>(reached);
+        while (!unvisited.isEmpty()) {
+            String from = unvisited.remove();
+            for (String node : nodes) {
+                if (connects(from, node) && reached.add(node)) {
+                    unvisited.add(node);
+                }
+            }
+        }
+        return reached;
     }
 
     /// Counts the nodes with which one node can exchange messages directly, itself included.
@@ -29,25 +33,7 @@ public record Connectivity(Collection<String> nodes, Collection<Direction> cut) 
         return 2 * count > nodes.size();
     }
 
-    private boolean carries(String from, String to) {
-        return !cut.contains(new Direction(from, to));
-    }
-
     private boolean connects(String one, String other) {
-        return carries(one, other) && carries(other, one);
-    }
-
-    private Set<String> traverse(String start, BiPredicate<String, String> isLinked) {
-        Set<String> reached = new HashSet<>(Set.of(start));
-        Deque<String> unvisited = new ArrayDeque<>(reached);
-        while (!unvisited.isEmpty()) {
-            String from = unvisited.remove();
-            for (String node : nodes) {
-                if (isLinked.test(from, node) && reached.add(node)) {
-                    unvisited.add(node);
-                }
-            }
-        }
-        return reached;
+        return !cut.contains(new Direction(one, other)) && !cut.contains(new Direction(other, one));
     }
 }

@@ -6,6 +6,7 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.commit.Applied;
+import dev.ordeal.checker.history.Connectivity;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
@@ -221,17 +222,8 @@ public final class CutOffNodes {
 
     /// Whether a node can exchange messages only with a minority, itself included.
     private boolean isCutOff(String node, Collection<List<Direction>> cuts) {
-        Set<String> unreachable = new HashSet<>();
-        for (List<Direction> cut : cuts) {
-            for (Direction link : cut) {
-                if (link.from().equals(node)) {
-                    unreachable.add(link.to());
-                } else if (link.to().equals(node)) {
-                    unreachable.add(link.from());
-                }
-            }
-        }
-        return 2 * (nodes.size() - unreachable.size()) <= nodes.size();
+        Connectivity links = new Connectivity(nodes, cuts.stream().flatMap(List::stream).toList());
+        return !links.isMajority(links.countNeighbours(node));
     }
 
     private String describeAnswers(Isolation isolation) {

@@ -9,8 +9,8 @@ import dev.ordeal.checker.history.NemesisEvent.Foreign;
 import java.util.Map;
 import java.util.Set;
 
-/// Reports repeated requests that were answered differently from the first time, or took effect again. A system that carries out a request once, however
-/// often it is sent, also remembers its answer.
+/// Reports repeated requests that were answered differently from the first time, took effect again, or had no effect at all. A system
+/// that carries out a request once, however often it is sent, also remembers its answer.
 public final class RepeatedAnswers {
     public static final String NAME = "repeated answers";
 
@@ -20,7 +20,10 @@ public final class RepeatedAnswers {
     /// The rule that a probe has seen broken if a key changed while it only repeated a request.
     public static final String ONCE = "a repeated command takes effect once";
 
-    static final Set<String> RULES = Set.of(RULE, ONCE);
+    /// The rule that a probe has seen broken if a key did not change, although the repetition of a lost request was acknowledged.
+    public static final String APPLIED = "an acknowledged repetition has taken effect";
+
+    static final Set<String> RULES = Set.of(RULE, ONCE, APPLIED);
 
     private static final String EVENT = "repetitions";
 

@@ -52,6 +52,10 @@ final class HardestCases {
             case WRONG_AFTER_CATCH_UP ->
                     findCatchUp().isPresent() ? List.of() : List.of(Premise.PROBES_HARDEST_CASES);
             case WRONG_SNAPSHOT -> listMissingOfSnapshot();
+            case STALLS_UNDER_ONE_WAY_CUT, STALLS_UNDER_BRIDGE ->
+                    mistake.listPlannedCases().stream()
+                            .filter(premise -> !probing.premises().contains(premise))
+                            .toList();
             default -> List.of();
         };
     }
@@ -92,6 +96,8 @@ final class HardestCases {
                     probing.premises().contains(Premise.KNOWS_LEADER)
                             ? ""
                             : "let the system tell its leader, or say failover: false";
+            case KEEPS_DEAF_LEADER_CONNECTED -> "use --cluster virtual";
+            case LEAVES_LEADER_IN_MINORITY -> "use --nodes 4";
             case INSTALLS_OVER_OLD_STATE -> "add --faults partition";
             case RESTARTS_AFTER_SNAPSHOT ->
                     probing.premises().contains(Premise.RESTARTS_NODES) ? "" : "add --faults kill";

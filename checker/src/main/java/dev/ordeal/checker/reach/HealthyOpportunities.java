@@ -43,6 +43,7 @@ record HealthyOpportunities(History history, KeyCalls key) {
                     REPEAT_AFTER_FAILOVER,
                     REPEAT_AFTER_RESTART,
                     REPEAT_AFTER_SNAPSHOT,
+                    REPEAT_AFTER_LOSS,
                     STALLS_WITHOUT_NODE,
                     STALLS_UNDER_ONE_WAY_CUT,
                     STALLS_UNDER_BRIDGE,

@@ -32,6 +32,7 @@ import static dev.ordeal.checker.reach.Premise.RESTARTS_MEMBER;
 import static dev.ordeal.checker.reach.Premise.RETURNED_NODE_LEADS;
 import static dev.ordeal.checker.reach.Premise.SENDS_SNAPSHOT;
 import static dev.ordeal.checker.reach.Premise.SETS_IF_ABSENT;
+import static dev.ordeal.checker.reach.Premise.SHOWS_MISSING_EFFECT;
 import static dev.ordeal.checker.reach.Premise.SHOWS_SECOND_EFFECT;
 import static dev.ordeal.checker.reach.Premise.TAKES_FOLLOWER_AWAY;
 import static dev.ordeal.checker.reach.Premise.TAKES_LEADER_AWAY;
@@ -197,6 +198,21 @@ public enum Mistake {
             RETURNED_NODE_LEADS,
             FINISHES_PROBE),
 
+    /// Each kind of change got no result from a leader that was cut off. It was sent again when that node led once more, and its key
+    /// was read.
+    REPEAT_AFTER_LOSS(
+            "a request that was lost is taken for a duplicate",
+            SHOWS_MISSING_EFFECT,
+            HAS_REPLICAS,
+            CUTS_LEADER,
+            MAY_PROLONG_STRIKES,
+            KNOWS_LEADER,
+            HAS_FRESH_KEYS,
+            REPEATS_REQUESTS,
+            CAN_SPARE_NODE,
+            FAILS_OVER,
+            FINISHES_PROBE),
+
     /// A node was restarted after a removal had been committed, and then served as the leader and listed its members. So was one after
     /// an addition.
     MEMBERS_LOST_IN_RESTART(
@@ -242,7 +258,7 @@ public enum Mistake {
             CAN_SPARE_NODE,
             KEEPS_NODES_INTACT),
 
-    /// The same while the leader reached some nodes only through another one.
+    /// The same while the leader reached some nodes only through another one, and no majority directly.
     STALLS_UNDER_BRIDGE(
             "a partial partition with a bridge stops the service",
             ASKS_ALL_REPLICAS,
@@ -281,7 +297,8 @@ public enum Mistake {
                     REPEAT_APPLIED,
                     REPEAT_AFTER_FAILOVER,
                     REPEAT_AFTER_RESTART,
-                    REPEAT_AFTER_SNAPSHOT);
+                    REPEAT_AFTER_SNAPSHOT,
+                    REPEAT_AFTER_LOSS);
 
     /// The mistakes of a system whose members can change.
     public static final List<Mistake> OF_MEMBERS =
@@ -313,6 +330,8 @@ public enum Mistake {
             case DEPOSED_READ, UNREPLICATED_WRITE ->
                     List.of(Premise.CUTS_LEADER_ALONE, Premise.CUTS_LEADER_WITH_FOLLOWERS);
             case UNWRITTEN_WRITE, UNSYNCED_WRITE -> List.of(Premise.KEEPS_OLD_LEADER_DOWN);
+            case STALLS_UNDER_ONE_WAY_CUT -> List.of(Premise.KEEPS_DEAF_LEADER_CONNECTED);
+            case STALLS_UNDER_BRIDGE -> List.of(Premise.LEAVES_LEADER_IN_MINORITY);
             default -> List.of();
         };
     }

@@ -334,9 +334,10 @@ final class Opportunities {
         if (tested.opportunities() == 0) {
             return tested;
         }
-        return Mistake.OF_SERVICE.contains(mistake)
-                ? tested.withExtent(service.describeExtent(mistake))
-                : hardest.review(tested, holds(Premise.FAILS_OVER, mistake));
+        TestedMistake reviewed = hardest.review(tested, holds(Premise.FAILS_OVER, mistake));
+        return Mistake.OF_SERVICE.contains(mistake) && reviewed.opportunities() > 0
+                ? reviewed.withExtent(service.describeExtent(mistake))
+                : reviewed;
     }
 
     private Optional<Premise> findUnmetPremise(Mistake mistake) {
@@ -371,6 +372,7 @@ final class Opportunities {
                     HAS_PROBES,
                     DEDUPLICATES,
                     SHOWS_SECOND_EFFECT,
+                    SHOWS_MISSING_EFFECT,
                     KEEPS_MEMBERS,
                     HOLDS_CHANGE,
                     RESTARTS_MEMBER,
@@ -388,7 +390,9 @@ final class Opportunities {
                     NEEDS_LEADERS_WRITE,
                     NEEDS_LEADERS_SYNC,
                     INSTALLS_OVER_OLD_STATE,
-                    RESTARTS_AFTER_SNAPSHOT ->
+                    RESTARTS_AFTER_SNAPSHOT,
+                    KEEPS_DEAF_LEADER_CONNECTED,
+                    LEAVES_LEADER_IN_MINORITY ->
                     probing.premises().contains(premise);
             case HAS_FRESH_KEYS ->
                     probing.premises().contains(premise) && !FreshKeyEvents.hasFailed(history);

@@ -67,6 +67,9 @@ public enum Premise {
     SHOWS_SECOND_EFFECT(
             "these checks would not show it: run register or counter, with linearizable reads"),
 
+    /// A read would show that a change has not taken effect.
+    SHOWS_MISSING_EFFECT("no read would show it: run register or counter, with linearizable reads"),
+
     /// Before the load, a node took the requests of the clients that a probe had added, and these could be sent again.
     REPEATS_REQUESTS("no request of a new client was acknowledged and could be sent again"),
 
@@ -153,7 +156,13 @@ public enum Premise {
     INSTALLS_OVER_OLD_STATE("the node had no old state in its memory"),
 
     /// A node was restarted right after it had got a snapshot, and then answered reads as the leader.
-    RESTARTS_AFTER_SNAPSHOT("no node was read after a snapshot and a restart");
+    RESTARTS_AFTER_SNAPSHOT("no node was read after a snapshot and a restart"),
+
+    /// A leader that received nothing could still open connections, and send over them.
+    KEEPS_DEAF_LEADER_CONNECTED("a leader that hears nobody could not reconnect"),
+
+    /// A bridge left the leader without a majority, while a node that was needed for an election still heard it.
+    LEAVES_LEADER_IN_MINORITY("the leader may have kept a majority");
 
     private final String whyNot;
     private final String remedy;
@@ -193,7 +202,9 @@ public enum Premise {
                     NEEDS_LEADERS_WRITE,
                     NEEDS_LEADERS_SYNC,
                     INSTALLS_OVER_OLD_STATE,
-                    RESTARTS_AFTER_SNAPSHOT ->
+                    RESTARTS_AFTER_SNAPSHOT,
+                    KEEPS_DEAF_LEADER_CONNECTED,
+                    LEAVES_LEADER_IN_MINORITY ->
                     true;
             default -> false;
         };
@@ -224,6 +235,7 @@ public enum Premise {
                     CAN_REPLACE_LEADER,
                     SENDS_SNAPSHOT,
                     SHOWS_SECOND_EFFECT,
+                    SHOWS_MISSING_EFFECT,
                     HOLDS_CHANGE,
                     RESTARTS_MEMBER,
                     TAKES_FOLLOWER_AWAY,
@@ -238,6 +250,8 @@ public enum Premise {
                     NEEDS_LEADERS_SYNC,
                     INSTALLS_OVER_OLD_STATE,
                     RESTARTS_AFTER_SNAPSHOT,
+                    KEEPS_DEAF_LEADER_CONNECTED,
+                    LEAVES_LEADER_IN_MINORITY,
                     ASKS_ALL_REPLICAS,
                     PROMISES_SERVICE,
                     TAKES_LEADER_AWAY,

@@ -1,13 +1,12 @@
 package dev.ordeal.checker.reach;
 
-import static java.util.stream.Collectors.counting;
 import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
 
+import dev.ordeal.checker.history.Connectivity;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.StrikeEffects;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -73,20 +72,23 @@ public enum ServiceCase {
             return Optional.of(new Hit(MUTE, senders, quorum.reachable()));
         }
         return cut.stream().allMatch(link -> cut.contains(new Direction(link.to(), link.from())))
-                ? Optional.of(new Hit(BRIDGED, listWorstConnected(cut), quorum.reachable()))
+                ? Optional.of(
+                        new Hit(
+                                BRIDGED,
+                                listWorstConnected(new Connectivity(nodes, cut)),
+                                quorum.reachable()))
                 : Optional.empty();
     }
 
-    /// Lists the nodes that have lost the most links. In a cluster of even size, a leader on the larger side of a bridge keeps its
+    /// Lists the nodes with the fewest neighbours, apart from those that have none. A leader on the larger side of a bridge keeps its
     /// majority. Only one on the smaller side must be replaced, with the vote of a node that still hears it.
-    private static List<String> listWorstConnected(List<Direction> cut) {
-        Map<String, Long> lostLinks =
-                cut.stream().collect(groupingBy(Direction::from, TreeMap::new, counting()));
-        long most = Collections.max(lostLinks.values());
-        return lostLinks.entrySet().stream()
-                .filter(node -> node.getValue() == most)
-                .map(Map.Entry::getKey)
-                .toList();
+    private static List<String> listWorstConnected(Connectivity links) {
+        return links.nodes().stream()
+                .filter(node -> links.countNeighbours(node) > 1)
+                .sorted()
+                .collect(groupingBy(links::countNeighbours, TreeMap::new, toList()))
+                .firstEntry()
+                .getValue();
     }
 
     /// How long the case must last before service counts. A node that is only partly cut off needs time to notice that.

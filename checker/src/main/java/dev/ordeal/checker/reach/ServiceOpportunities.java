@@ -1,5 +1,6 @@
 package dev.ordeal.checker.reach;
 
+import dev.ordeal.checker.history.Connectivity;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.history.StrikeEffect;
@@ -107,11 +108,19 @@ final class ServiceOpportunities {
         List<Trial> served =
                 trials.stream()
                         .filter(trial -> trial.wasServed && trial.hit.kind() == kind)
+                        .filter(trial -> kind != ServiceCase.BRIDGED || isHardestBridge(trial))
                         .toList();
         return goal.probing().premises().contains(Premise.KNOWS_LEADER)
                 ? served.stream().anyMatch(Trial::hitsLeader)
                 : served.stream().flatMap(trial -> trial.hit.victims().stream()).distinct().count()
                         == goal.probing().nodes().size();
+    }
+
+    /// Whether a bridge has left its victims without a majority, or the plan has no such strike.
+    private boolean isHardestBridge(Trial trial) {
+        Connectivity links = new Connectivity(goal.probing().nodes(), trial.strike.links());
+        return !goal.probing().premises().contains(Premise.LEAVES_LEADER_IN_MINORITY)
+                || !links.isMajority(links.countNeighbours(trial.hit.victims().getFirst()));
     }
 
     /// Counts the stretches at whose end the members served, after a node that was removed had run beside them for some time.

@@ -184,6 +184,10 @@ public interface Cluster extends AutoCloseable {
     /// Sets whether a power failure loses all unsynced data. Otherwise a simulated disk keeps a random part of it.
     default void loseAllUnsyncedData(boolean losesAll) {}
 
+    /// Sets whether nodes can open connections while only one direction between them is cut. Otherwise a node that reconnects after a
+    /// timeout is cut off in both. Only a simulated TCP can do that, and `sim` has no connections.
+    default void connectThroughOneWayCuts(boolean connects) {}
+
     /// Sets whether a node that resumes from a pause gets the requests of its clients before the messages of other nodes. Only `sim`
     /// can choose that order.
     default void serveClientsFirstOnResume(boolean clientsFirst) {}

@@ -9,6 +9,9 @@ public interface TcpControl {
     /// Exactly these machines have no power, and are silent. Call it before their processes are ended.
     void silence(SortedSet<NodeId> nodes);
 
+    /// See [Cluster#connectThroughOneWayCuts].
+    void connectThroughOneWayCuts(boolean connects);
+
     void strike(Injection.AtConnections injection);
 
     void heal(Injection.AtConnections injection);

@@ -43,6 +43,11 @@ final class VirtualTcp implements TcpControl {
     }
 
     @Override
+    public void connectThroughOneWayCuts(boolean connects) {
+        VirtualHost.simulation().world.net.connectThroughOneWayCuts(connects);
+    }
+
+    @Override
     public void strike(AtConnections injection) {
         switch (injection.effect()) {
             case SPLIT -> add(injection, TcpFaults.Kind.SPLIT);

@@ -257,7 +257,7 @@ public final class ProbePlanner {
         MemberPlanner members = planMembers();
         premises.addAll(retries.listPremises());
         premises.addAll(members.listPremises());
-        premises.addAll(service.listPremises());
+        premises.addAll(service.listPremises(knowsLeader()));
         addIf(probes.probesPromises(), Premise.PROBES_PROMISES, premises);
         return new Probing(
                 Stream.of(

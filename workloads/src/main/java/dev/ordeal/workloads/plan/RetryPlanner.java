@@ -16,6 +16,7 @@ public final class RetryPlanner {
     private final Deduplication promise;
     private final boolean isStated;
     private final boolean showsSecondEffect;
+    private final boolean hasCurrentReads;
     private final boolean isPlanned;
 
     /// @param ofWorkload the other mistakes of the run
@@ -24,6 +25,7 @@ public final class RetryPlanner {
         this.promise = findPromise(spec);
         this.isStated = !ofWorkload.isEmpty() && isStatedFor(spec);
         this.showsSecondEffect = showsSecondEffect(spec.workload(), ofWorkload);
+        this.hasCurrentReads = ofWorkload.contains(Mistake.STALE_READ);
         this.isPlanned = scenario.rules().probes().probesPromises();
     }
 
@@ -61,6 +63,11 @@ public final class RetryPlanner {
         return isStated && showsSecondEffect && !promise.isTurnedOff() && isPlanned;
     }
 
+    /// Whether the probe also repeats requests that were lost. Only a current read shows whether such a copy has had its effect.
+    public boolean probesLostRequests() {
+        return hasProbe() && hasCurrentReads;
+    }
+
     /// Whether the probe repeats the operations of this name.
     public boolean repeats(String operation) {
         return promise.covers().test(operation);
@@ -82,6 +89,9 @@ public final class RetryPlanner {
         }
         if (isStated && showsSecondEffect) {
             premises.add(Premise.SHOWS_SECOND_EFFECT);
+        }
+        if (isStated && hasCurrentReads) {
+            premises.add(Premise.SHOWS_MISSING_EFFECT);
         }
         return premises;
     }

@@ -64,7 +64,7 @@ public final class ServicePlanner {
     }
 
     /// Lists the premises of those mistakes that hold as far as the plan can tell.
-    Set<Premise> listPremises() {
+    Set<Premise> listPremises(boolean knowsLeader) {
         Set<Premise> premises = EnumSet.noneOf(Premise.class);
         promise.ifPresent(any -> premises.add(Premise.ASKS_ALL_REPLICAS));
         promise.filter(ServicePromise::isDeclared)
@@ -75,6 +75,18 @@ public final class ServicePlanner {
                 .ifPresent(any -> premises.add(Premise.CUTS_ONE_WAY));
         selectFault(Mistake.STALLS_UNDER_BRIDGE)
                 .ifPresent(any -> premises.add(Premise.LEAVES_BRIDGE));
+        if (scenario.rules().probes().awaitsFailover()) {
+            if (!spec.cluster().isRealTime()) {
+                premises.add(Premise.KEEPS_DEAF_LEADER_CONNECTED);
+            }
+            // In a cluster of odd size, the probe also cuts off one node, which must not be the
+            // leader.
+            int nodes = disruptions.nodes().size();
+            boolean doAllVote = promise.filter(it -> it.countVoters() == nodes).isPresent();
+            if (nodes > 3 && doAllVote && (knowsLeader || nodes % 2 == 0)) {
+                premises.add(Premise.LEAVES_LEADER_IN_MINORITY);
+            }
+        }
         return premises;
     }
 

@@ -37,6 +37,8 @@ record Amnesia(Loss loss, String operation) implements Flaw {
         RESTART_DROPS_SESSIONS(Mistake.REPEAT_AFTER_RESTART, "kill"),
         SNAPSHOT_DROPS_SESSIONS(Mistake.REPEAT_AFTER_SNAPSHOT, "partition"),
         SNAPSHOT_KEEPS_OLD_SESSIONS(Mistake.REPEAT_AFTER_SNAPSHOT, "partition"),
+        /// It forgets that a request which it had proposed was never committed.
+        REMEMBERS_LOST_REQUESTS(Mistake.REPEAT_AFTER_LOSS, "partition"),
         RESTART_LOSES_REMOVALS(Mistake.MEMBERS_LOST_IN_RESTART, "membership,kill"),
         RESTART_LOSES_ADDITIONS(Mistake.MEMBERS_LOST_IN_RESTART, "membership,kill"),
 
@@ -61,8 +63,12 @@ record Amnesia(Loss loss, String operation) implements Flaw {
             this.faults = faults;
         }
 
-        /// A second effect that follows the first at once shows only where effects add up, or a compare-and-set comes in between.
+        /// A second effect that follows the first at once shows only where effects add up, or a compare-and-set comes in between. A
+        /// missing effect needs a read, which a queue lacks.
         private boolean mayShowIn(String operation) {
+            if (this == REMEMBERS_LOST_REQUESTS) {
+                return !List.of(Operation.ENQUEUE, Operation.DEQUEUE).contains(operation);
+            }
             return this != CHECKS_ONLY_ON_ARRIVAL
                     || List.of(
                                     Operation.WRITE,
@@ -117,7 +123,8 @@ record Amnesia(Loss loss, String operation) implements Flaw {
 
     @Override
     public List<String> workloads() {
-        if (has(Loss.CHECKS_ONLY_ON_ARRIVAL, Operation.WRITE)) {
+        if (has(Loss.CHECKS_ONLY_ON_ARRIVAL, Operation.WRITE)
+                || has(Loss.REMEMBERS_LOST_REQUESTS, Operation.WRITE)) {
             return List.of("register", "kv");
         }
         return WORKLOADS.getOrDefault(operation, List.of("register", "set", "bank", "queue"));

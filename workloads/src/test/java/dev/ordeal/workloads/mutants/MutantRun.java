@@ -69,10 +69,8 @@ record MutantRun(Flaw mutant, String workload, String faults, Setting setting, l
     }
 
     Scenario plan() {
-        if (mutant instanceof Standstill) {
-            return plan(
-                    MutantStore.Resilient.NAME
-                            + (setting == Setting.UNKNOWN_LEADER ? "" : "-with-leader"));
+        if (mutant instanceof Standstill standstill) {
+            return plan(standstill.selectSystem(setting != Setting.UNKNOWN_LEADER));
         }
         if (mutant instanceof Amnesia) {
             return plan(PromisingStore.NAME);

@@ -73,9 +73,8 @@ final class MutantsTest {
                 .containsAll(judged.stream().map(TestedMistake::mistake).toList());
     }
 
-    /// No probe keeps a removed node running: that line only counts what the random strikes did.
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "STALLS_BESIDE_REMOVED_NODE")
+    @EnumSource
     void theProbesAloneFindAMutantOfEachMistake(Mistake mistake) {
         Flaw mutant =
                 listFlaws().filter(each -> each.mistake() == mistake).findFirst().orElseThrow();

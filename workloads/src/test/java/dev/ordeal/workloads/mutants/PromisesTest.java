@@ -50,7 +50,7 @@ final class PromisesTest {
 
         assertThat(judgement.verdict()).isInstanceOf(Verdict.Valid.class);
         assertThat(listPromises(judgement))
-                .hasSize(6)
+                .hasSize(7)
                 .allMatch(tested -> tested.opportunities() > 0);
     }
 
@@ -137,6 +137,31 @@ final class PromisesTest {
                                 .name()
                                 .contains(Amnesia.Loss.FORWARDS_WITHOUT_NUMBER.name()));
         assertThat(runs).filteredOn(MutantRun::passesWithTick).isEmpty();
+    }
+
+    /// Only the new leader applies the copy, so its queue must be emptied before another node leads.
+    @Tag("nightly")
+    @ParameterizedTest
+    @CsvSource({
+        "NEW_LEADER_DROPS_SESSIONS, enqueue, 'membership:several,kill:leader,partition', LONG_TIMEOUT, 27",
+        "SNAPSHOT_DROPS_SESSIONS, dequeue, 'membership,kill', FOLLOWERS_REFUSE, 44",
+        "SNAPSHOT_DROPS_SESSIONS, enqueue, 'membership:remove-leader,kill:one', SLOW_ELECTIONS, 45",
+        "SNAPSHOT_KEEPS_OLD_SESSIONS, dequeue, 'membership:remove-leader,kill:one', ONE_CLIENT, 53"
+    })
+    void aSecondEffectInTheQueueOfOneNodeShows(
+            Amnesia.Loss loss, String operation, String faults, Setting setting, long seed) {
+        MutantRun run = new MutantRun(new Amnesia(loss, operation), "queue", faults, setting, seed);
+
+        assertThat(run.runOnlyProbes().violated()).isNotEmpty();
+    }
+
+    @Tag("nightly")
+    @Test
+    void aShortRunWithManyProbesIsNotTakenForEndlessWork() {
+        String faults = "membership,partition,power";
+        MutantRun run = new MutantRun(Amnesia.NONE, "list-append", faults, Setting.SLOW_ELECTIONS, 52);
+
+        assertThat(run.runOnlyProbes().verdict()).isInstanceOf(Verdict.Valid.class);
     }
 
     @Tag("nightly")

@@ -278,7 +278,20 @@ final class RaftNode implements SimulatedNode {
         return now() < blockedUntilNanos;
     }
 
+    /// Whether this is a mutant whose removed nodes campaign, and that node is one of them.
+    private boolean isRestless(NodeId node) {
+        return has(Standstill.Cause.REMOVED_NODE_CAMPAIGNS) && !members.listVoters().contains(node);
+    }
+
     private void campaign() {
+        if (isRestless(host.id())) {
+            store(new Vote(vote.term + 1, host.id()));
+            leader = null;
+            dueNanos = now() + HEARTBEAT_NANOS;
+            RequestVote request = new RequestVote(vote.term, log.size(), termAt(log.size()));
+            host.peers().forEach(peer -> send(peer, request, refusal -> {}));
+            return;
+        }
         if (!mayLead
                 || (wasRemoved && variant.flaw() == RoleFlaw.READDED_NEVER_STANDS)
                 || !members.listVoters().contains(host.id())) {
@@ -426,6 +439,10 @@ final class RaftNode implements SimulatedNode {
             return new Reply(vote.term, false, 0);
         }
         observe(request.term);
+        if (isRestless(candidate)) {
+            resetTimer();
+            return new Reply(vote.term, false, 0);
+        }
         long lastTerm = termAt(log.size());
         boolean grants =
                 request.term == vote.term
@@ -460,7 +477,9 @@ final class RaftNode implements SimulatedNode {
         }
         leader = sender;
         heardNanos = now();
-        resetTimer();
+        if (!isRestless(host.id())) {
+            resetTimer();
+        }
         if (append.after > log.size() || termAt(append.after) != append.afterTerm) {
             return new Reply(vote.term, false, commit);
         }
@@ -573,6 +592,10 @@ final class RaftNode implements SimulatedNode {
             client.accept(known.get());
             return;
         }
+        if (id != null && sessions.mistakesForDuplicate(operation, id, () -> isInLog(id))) {
+            client.accept(predict(operation));
+            return;
+        }
         boolean readsEarly =
                 mutant == Mutant.TRANSACTION_READS_ON_ARRIVAL
                         && !operation.reads()
@@ -588,6 +611,10 @@ final class RaftNode implements SimulatedNode {
         propose(entry);
         waiting.put(log.size(), new Waiting(entry, client));
         heardNanos = now();
+    }
+
+    private boolean isInLog(OperationId id) {
+        return log.stream().anyMatch(entry -> id.equals(entry.id));
     }
 
     /// Whether a generated mutant is in the role and the state in which it answers this operation alone. A leader that does not wait

@@ -5,8 +5,11 @@ import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.client.OperationId;
 import dev.ordeal.workloads.mutants.Amnesia.Loss;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /// The latest request of each client of a [RaftNode], with its answer. It recognizes no older one, as the promise allows.
@@ -15,6 +18,9 @@ final class SessionTable {
 
     private final Amnesia flaw;
     private final Map<String, Applied> bySession = new HashMap<>();
+
+    /// The requests that a mutant has proposed as the leader since its start.
+    private final Set<OperationId> proposed = new HashSet<>();
 
     SessionTable(Amnesia flaw) {
         this.flaw = flaw;
@@ -36,6 +42,13 @@ final class SessionTable {
     Optional<Completion> findOnArrival(Operation operation, OperationId id) {
         return findAnswer(id)
                 .filter(answer -> flaw.has(Loss.CHECKS_ONLY_ON_ARRIVAL, operation.f()));
+    }
+
+    /// Whether a mutant acknowledges a request only because it has proposed it before, although a later leader has removed that entry.
+    boolean mistakesForDuplicate(Operation operation, OperationId id, BooleanSupplier isInLog) {
+        return flaw.has(Loss.REMEMBERS_LOST_REQUESTS, operation.f())
+                && !proposed.add(id)
+                && !isInLog.getAsBoolean();
     }
 
     /// Applies a request unless it is a repetition, and returns the answer; empty if the client gets none.

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// A generated mutant of a store that promises to serve under partial partitions. Unless its cause says otherwise, its leader steps
+/// A generated mutant of a store that promises to serve under partial partitions, or beside a removed node. Unless its cause says otherwise, its leader steps
 /// down when it misses a majority, as with Raft's CheckQuorum.
 record Standstill(Cause cause, String faults) implements Flaw {
     static final String PREFIX = "standstill:";
@@ -23,9 +23,12 @@ record Standstill(Cause cause, String faults) implements Flaw {
         /// A follower that hears both a leader and a candidate answers neither, and that leader keeps leading.
         CONTEST_BLOCKS_FOLLOWER,
 
-        /// A leader without a majority keeps leading, and a follower that hears it refuses to vote. In a cluster of four, the two
-        /// other nodes then cannot elect.
-        LOYAL_FOLLOWER_REFUSES_VOTES
+        /// A leader without a majority keeps leading, and a follower that hears it refuses to vote. The other nodes
+        /// then cannot elect if they need that vote.
+        LOYAL_FOLLOWER_REFUSES_VOTES,
+
+        /// A removed node keeps asking for votes, and each of its requests deposes the leader and restarts the members' timers.
+        REMOVED_NODE_CAMPAIGNS
     }
 
     static List<Standstill> all() {
@@ -43,7 +46,8 @@ record Standstill(Cause cause, String faults) implements Flaw {
                                 "partition",
                                 "partition,kill,network"),
                         withEach(Cause.CONTEST_BLOCKS_FOLLOWER, "partition:bridge"),
-                        withEach(Cause.LOYAL_FOLLOWER_REFUSES_VOTES, "partition:bridge"))
+                        withEach(Cause.LOYAL_FOLLOWER_REFUSES_VOTES, "partition:bridge"),
+                        withEach(Cause.REMOVED_NODE_CAMPAIGNS, "membership:remove-one,kill"))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -69,12 +73,16 @@ record Standstill(Cause cause, String faults) implements Flaw {
             case DEAF_LEADER_STAYS -> Mistake.STALLS_UNDER_ONE_WAY_CUT;
             case CONTEST_BLOCKS_FOLLOWER, LOYAL_FOLLOWER_REFUSES_VOTES ->
                     Mistake.STALLS_UNDER_BRIDGE;
+            case REMOVED_NODE_CAMPAIGNS -> Mistake.STALLS_BESIDE_REMOVED_NODE;
         };
     }
 
-    @Override
-    public int nodes() {
-        return cause == Cause.LOYAL_FOLLOWER_REFUSES_VOTES ? 4 : Flaw.super.nodes();
+    /// The store in which it runs, which makes the promise that its faults test.
+    String selectSystem(boolean tellsLeader) {
+        if (faults.contains("membership")) {
+            return PromisingStore.BesideRemovedNodes.NAME;
+        }
+        return MutantStore.Resilient.NAME + (tellsLeader ? "-with-leader" : "");
     }
 
     @Override

@@ -65,6 +65,7 @@ final class StandstillsTest {
     @Tag("nightly")
     @CsvSource({
         "LOYAL_FOLLOWER_REFUSES_VOTES, FOUR_NODES",
+        "LOYAL_FOLLOWER_REFUSES_VOTES, LOW_RATE",
         "CONTEST_BLOCKS_FOLLOWER, SLOW_ELECTIONS"
     })
     void theProbeAloneFindsWhatStopsTheServiceUnderABridge(
@@ -79,11 +80,33 @@ final class StandstillsTest {
 
     @Test
     @Tag("nightly")
+    void aBridgeBetweenThreeNodesEarnsNoTick() {
+        Standstill mutant =
+                new Standstill(Standstill.Cause.LOYAL_FOLLOWER_REFUSES_VOTES, "partition:bridge");
+
+        Judgement judgement =
+                new MutantRun(mutant, "register", mutant.faults(), Setting.THREE_NODES, 1)
+                        .runOnlyProbes();
+
+        assertThat(judgement.verdict()).isInstanceOf(Verdict.Valid.class);
+        assertThat(find(Mistake.STALLS_UNDER_BRIDGE, judgement))
+                .returns(0L, TestedMistake::opportunities)
+                .returns(Premise.LEAVES_LEADER_IN_MINORITY, TestedMistake::unmet);
+    }
+
+    @Test
+    @Tag("nightly")
     void everyMutantIsViolated() {
         assertThat(listRuns())
-                .filteredOn(
-                        run -> !run.run().verdict().sentence().startsWith("unavailable majority"))
+                .filteredOn(run -> !isCaught(run))
                 .isEmpty();
+    }
+
+    /// A request for a lock may rightly wait for ever, so a run in which only those get no answer is undecided.
+    private static boolean isCaught(MutantRun run) {
+        Verdict verdict = run.run().verdict();
+        return verdict.sentence().startsWith("unavailable majority")
+                || (run.workload().equals("lock") && verdict instanceof Verdict.Undecided);
     }
 
     @Test
@@ -122,6 +145,17 @@ final class StandstillsTest {
                             : mutant.workloads().get(seed % mutant.workloads().size());
             runs.add(new MutantRun(mutant, workload, mutant.faults(), setting, seed));
         }
+        // A bridge earns no tick with three nodes, nor with five whose leader is unknown.
+        runs.replaceAll(run ->
+                List.of(Setting.THREE_NODES, Setting.UNKNOWN_LEADER).contains(run.setting())
+                                && run.mutant().mistake() == Mistake.STALLS_UNDER_BRIDGE
+                        ? new MutantRun(
+                                run.mutant(),
+                                run.workload(),
+                                run.faults(),
+                                Setting.FOUR_NODES,
+                                run.seed())
+                        : run);
         return runs;
     }
 

@@ -31,6 +31,7 @@ public final class Network {
     private final Set<Endpoint> connections = new LinkedHashSet<>();
     private final Resets resets;
     private boolean cutsReset;
+    private boolean connectsThroughOneWayCuts;
     public final Traffic traffic;
     public final TcpFaults faults;
     public final MessageFaults messageFaults;
@@ -109,6 +110,11 @@ public final class Network {
     /// From now on a link that heals resets the connections that wait for it, as a rebooted router does. What they sent is lost.
     public void letCutsReset() {
         cutsReset = true;
+    }
+
+    /// Sets whether a connection can be opened while only one direction is cut, as if the cut held back data but not handshakes.
+    public void connectThroughOneWayCuts(boolean on) {
+        connectsThroughOneWayCuts = on;
     }
 
     /// Whether something sent in this direction arrives.
@@ -264,7 +270,10 @@ public final class Network {
                 there.resolver != null && end.remote.equals(Resolver.ADDRESS)
                         ? there.resolver.listener
                         : listeners.of(there, end.remote, end.local.getPort());
-        boolean isCut = link(here, there).isCut() || back.isCut();
+        boolean isCut =
+                connectsThroughOneWayCuts
+                        ? link(here, there).isCut() && back.isCut()
+                        : link(here, there).isCut() || back.isCut();
         if (isCut || listener == null) {
             noteFailedAttempt(end, there, isCut ? Trouble.DROPPED : Trouble.REFUSED);
         }

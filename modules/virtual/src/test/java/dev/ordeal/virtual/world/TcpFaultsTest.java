@@ -115,6 +115,24 @@ final class TcpFaultsTest extends TwoMachines {
     }
 
     @Test
+    void aHandshakePassesACutInOneDirectionOnlyOnRequest() throws IOException {
+        world.net.cutOne(two, one, true);
+        assertThat(connect().isAnswered()).isFalse();
+
+        world.net.connectThroughOneWayCuts(true);
+        Endpoint deaf = connect();
+        Endpoint accepted = Objects.requireNonNull(listener.accept());
+        write(deaf, TEXT);
+        write(accepted, TEXT);
+        pass(10 * MILLI);
+        assertThat(accepted.canRead()).isTrue();
+        assertThat(deaf.canRead()).isFalse();
+
+        world.net.cutOne(one, two, true);
+        assertThat(connect().isAnswered()).isFalse();
+    }
+
+    @Test
     void aMachineWithoutPowerIsSilentAndResetsOnlySendersAfterItsBoot() throws IOException {
         world.net.letCutsReset();
         Endpoint sending = connect();

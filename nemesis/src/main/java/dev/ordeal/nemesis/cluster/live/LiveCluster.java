@@ -759,6 +759,11 @@ public final class LiveCluster implements Cluster {
     }
 
     @Override
+    public void connectThroughOneWayCuts(boolean connects) {
+        host.tcp().ifPresent(tcp -> tcp.connectThroughOneWayCuts(connects));
+    }
+
+    @Override
     public void calm() {
         if (hasTiming) {
             host.supervisor().orElseThrow().endLoad();

@@ -39,21 +39,20 @@ public final class RetryClient implements AutoCloseable {
         cluster.sessions().ifPresent(sessions -> sessions.addClient(process));
     }
 
-    /// Sends a change, and completes with whether it succeeded. After one that has not, the client must not send another.
-    public CompletableFuture<Boolean> send(Operation change) {
+    /// Sends a change, and completes with its outcome. After one that has not succeeded, the client must not send another.
+    public CompletableFuture<Completion> send(Operation change) {
         if (clients.isClosed()) {
-            return completedFuture(false);
+            return completedFuture(new Completion.Failed("not sent"));
         }
         Optional<OperationId> ofSession =
                 cluster.sessions().flatMap(sessions -> sessions.identifyNextRequest(process));
-        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        CompletableFuture<Completion> ended = new CompletableFuture<>();
         clients.begin(
                 slot,
                 change,
                 completion -> {
                     // The client is not done with this call yet, so the next one has to wait.
-                    boolean isDone = completion instanceof Completion.Ok;
-                    var _ = cluster.scheduler().after(0, () -> ended.complete(isDone));
+                    var _ = cluster.scheduler().after(0, () -> ended.complete(completion));
                 });
         Optional<Clients.Call> call = clients.findOpenCall(slot);
         latest = call.map(open -> clients.pad(open.operation())).orElse(null);
@@ -61,15 +60,15 @@ public final class RetryClient implements AutoCloseable {
         return ended;
     }
 
-    /// Sends a change and at once copies of it, like a client that has stopped waiting for the answer. Completes with whether any of
-    /// them succeeded.
+    /// Sends a change and at once copies of it, like a client that has stopped waiting for the answer. Completes with a success if any of
+    /// them had one.
     ///
     /// @param beforeEachCopy may send requests of other clients
-    public CompletableFuture<Boolean> sendWithCopies(
+    public CompletableFuture<Completion> sendWithCopies(
             Operation change, int copies, Runnable beforeEachCopy) {
         CompletableFuture<Optional<Completion>> copy = new CompletableFuture<>();
         clients.retries.expectCopyOfNextCall(slot, copy);
-        CompletableFuture<Boolean> sent = send(change);
+        CompletableFuture<Completion> sent = send(change);
         List<CompletableFuture<Optional<Completion>>> answers = new ArrayList<>();
         for (int i = 0; i < copies; i++) {
             beforeEachCopy.run();

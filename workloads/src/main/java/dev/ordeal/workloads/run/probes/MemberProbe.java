@@ -78,6 +78,9 @@ final class MemberProbe {
     /// that node gets the time to try.
     private final long quietNanos;
 
+    /// How long a change may take to be committed while all nodes run.
+    private final long commitNanos;
+
     /// The voters, in the order in which they are chosen as followers, which begins with the next node for the next seed.
     private final List<NodeId> nodes;
 
@@ -106,6 +109,7 @@ final class MemberProbe {
         // If the members must serve beside a removed node, their silence must last until it is a
         // violation.
         long patienceNanos = isPromised ? spec.cluster().computeStallNanos() : Reach.FAILOVER_NANOS;
+        this.commitNanos = isPromised ? patienceNanos : COMMIT_NANOS;
         this.lists = new MemberLists(cluster, calls, spare, load, patienceNanos);
         this.nodes = new ArrayList<>(cluster.roles().selectVoters(cluster.clientNodes()));
         Collections.rotate(nodes, -Math.floorMod(spec.seed(), nodes.size()));
@@ -221,7 +225,7 @@ final class MemberProbe {
         CompletableFuture<Optional<NodeId>> make(Runnable request, Optional<Absence> laggard) {
             if (laggard.isEmpty()) {
                 request.run();
-                return lists.await(isListed, Reach.FAILOVER_NANOS);
+                return lists.await(isListed, lists.patienceNanos());
             }
             Running away = begin(laggard.get());
             return away.inForce()
@@ -232,7 +236,7 @@ final class MemberProbe {
                                     ? catchUp(laggard.get().away().getFirst(), away, leader.get())
                                     : away.lift()
                                             .thenCompose(
-                                                    back -> lists.await(isListed, COMMIT_NANOS)));
+                                                    back -> lists.await(isListed, commitNanos)));
         }
 
         private CompletableFuture<Optional<NodeId>> catchUp(

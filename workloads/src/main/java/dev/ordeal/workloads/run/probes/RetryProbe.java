@@ -25,7 +25,7 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Sends [acknowledged requests][RetryRound] again: before the load, after a failover, after a crash of all nodes, and at a node that
-/// has caught up. It adds no strike, but goes along with those that are held for other probes.
+/// has caught up. It also repeats [lost ones][LostRequests]. It goes along with the strikes that are held for other probes.
 final class RetryProbe {
     /// How long it tries to reach a node that serves, when no failover is expected.
     private static final long PATIENCE_NANOS = 5_000_000_000L;
@@ -41,6 +41,9 @@ final class RetryProbe {
 
     /// The requests that a node has missed while it was away.
     private @Nullable RetryRound missed;
+
+    /// Whether a strike has had the probe of lost requests. It is not tried again, because it replaces the leader.
+    private boolean hasLostRequests;
 
     /// Completes when the copies that belong to the latest strike have been sent.
     private CompletableFuture<Void> idle = completedFuture(null);
@@ -84,7 +87,7 @@ final class RetryProbe {
     private CompletableFuture<Void> repeatAtTwoNodes(RetryRound round) {
         return calls.tryNodes(calls.limitAttempts(load), round::repeatAt)
                 .thenCompose(isServed -> {
-                    recordIf(isServed, Mistake.REPEAT_APPLIED, round);
+                    recordIf(isServed, Mistake.REPEAT_APPLIED, round.size());
                     List<NodeId> nodes = calls.nodes();
                     return isServed && nodes.size() > 1
                             ? round.repeatAt(nodes.get(1)).thenAccept(forwards -> {})
@@ -98,16 +101,17 @@ final class RetryProbe {
         CompletableFuture<Optional<RetryRound>> sent = new CompletableFuture<>();
         Function<NodeId, CompletableFuture<Boolean>> attempt =
                 node -> {
-                    RetryRound round = new RetryRound(calls, recorder);
-                    return round.sendTo(node, this::addClient, planner::repeats, overlaps)
+                    RetryRound round = new RetryRound(calls, recorder, newPreparation());
+                    return round.sendTo(node, overlaps)
                             .thenApply(isDone -> isDone && sent.complete(Optional.of(round)));
                 };
         var _ = tryAmong(nodes, isOver, attempt).thenRun(() -> sent.complete(Optional.empty()));
         return sent;
     }
 
-    private RetryClient addClient(NodeId node) {
-        return new RetryClient(clients, cluster, recorder, node);
+    private RetryPreparation newPreparation() {
+        return new RetryPreparation(
+                calls, node -> new RetryClient(clients, cluster, recorder, node), planner::repeats);
     }
 
     private CompletableFuture<Boolean> tryAmong(
@@ -119,10 +123,10 @@ final class RetryProbe {
                 node -> nodes.contains(node) ? attempt.apply(node) : completedFuture(false));
     }
 
-    private void recordIf(boolean isTested, Mistake mistake, RetryRound round) {
+    private void recordIf(boolean isTested, Mistake mistake, int requests) {
         if (isTested && !clients.isClosed()) {
             tested.add(mistake);
-            recorder.annotate(new RetryResult(mistake, round.size())::toEvent);
+            recorder.annotate(new RetryResult(mistake, requests)::toEvent);
         }
     }
 
@@ -145,6 +149,28 @@ final class RetryProbe {
         return lacks(Mistake.REPEAT_AFTER_FAILOVER) && leader.map(away::contains).orElse(true)
                 ? new AtStrike(probe, Mistake.REPEAT_AFTER_FAILOVER, away)
                 : probe;
+    }
+
+    /// Adds to the probe of a held strike that cuts the leader off from a majority.
+    ///
+    /// @param newPromotion takes the way to wait for a write
+    StrikeProbe addToCutOfLeader(
+            StrikeProbe probe,
+            NodeId leader,
+            Function<Function<List<NodeId>, CompletableFuture<Boolean>>, Promotion> newPromotion) {
+        if (!planner.probesLostRequests() || !probesStrikes() || hasLostRequests) {
+            return probe;
+        }
+        hasLostRequests = true;
+        LostRequests requests = new LostRequests(calls, recorder, newPreparation(), leader);
+        Promotion promotion =
+                newPromotion.apply(
+                        nodes -> tryAmong(nodes, newFailoverLimit(), requests::probeService));
+        return new AtCutOfLeader(probe, leader, requests, promotion);
+    }
+
+    private LongPredicate newFailoverLimit() {
+        return calls.polling.patience(Reach.FAILOVER_NANOS).or(now -> load.isOver());
     }
 
     /// Adds to the probe of a held crash of all nodes.
@@ -173,12 +199,82 @@ final class RetryProbe {
                         isServed ? calls.findLeader() : completedFuture(Optional.empty()))
                 .thenAccept(leader -> {
                     boolean leads = leader.equals(Optional.of(node));
-                    recordIf(leads, Mistake.REPEAT_AFTER_FAILOVER, round);
+                    recordIf(leads, Mistake.REPEAT_AFTER_FAILOVER, round.size());
                     recordIf(
                             leads && hadSnapshot.getAsBoolean(),
                             Mistake.REPEAT_AFTER_SNAPSHOT,
-                            round);
+                            round.size());
                 });
+    }
+
+    /// Sends requests to a leader that is cut off. After the strike, it makes that node the leader again, and repeats them there.
+    private final class AtCutOfLeader implements StrikeProbe {
+        private final StrikeProbe other;
+        private final NodeId leader;
+        private final LostRequests requests;
+        private final Promotion promotion;
+        private boolean isPrepared;
+        private boolean isSent;
+
+        AtCutOfLeader(
+                StrikeProbe other, NodeId leader, LostRequests requests, Promotion promotion) {
+            this.other = other;
+            this.leader = leader;
+            this.requests = requests;
+            this.promotion = promotion;
+        }
+
+        @Override
+        public CompletableFuture<Void> runBeforeStrike() {
+            CompletableFuture<Void> prepared =
+                    requests.prepare().thenAccept(isServed -> isPrepared = isServed);
+            return recovery.delayStrikesUntil(prepared, load)
+                    .thenCompose(done -> other.runBeforeStrike());
+        }
+
+        @Override
+        public void beginDuringStrike() {
+            other.beginDuringStrike();
+            requests.send();
+            isSent = true;
+        }
+
+        @Override
+        public CompletableFuture<Void> runBeforeLift() {
+            return other.runBeforeLift();
+        }
+
+        @Override
+        public CompletableFuture<Void> runAfterLift() {
+            return other.runAfterLift()
+                    .thenCompose(done -> isSent ? beginRepeating() : completedFuture(null));
+        }
+
+        /// The copies of acknowledged requests go first, because they need the new leader.
+        private CompletableFuture<Void> beginRepeating() {
+            idle =
+                    idle.thenCompose(earlier -> promotion.runAsLeader(leader, this::repeatAsLeader))
+                            .thenCompose(
+                                    hasLed -> hasLed ? completedFuture(false) : requests.repeat())
+                            .thenAccept(isRepeated -> {});
+            return recovery.delayStrikesUntil(
+                    recovery.track(leader + " to lead again", Reach.FAILOVER_NANOS, idle), load);
+        }
+
+        private CompletableFuture<Void> repeatAsLeader() {
+            return tryAmong(
+                            List.of(leader),
+                            calls.polling.patience(PATIENCE_NANOS),
+                            requests::probeService)
+                    .thenCompose(serves -> requests.repeat())
+                    .thenCompose(isRepeated ->
+                            isRepeated ? promotion.isLeader(leader) : completedFuture(false))
+                    .thenAccept(leads ->
+                            recordIf(
+                                    isPrepared && leads,
+                                    Mistake.REPEAT_AFTER_LOSS,
+                                    requests.size()));
+        }
     }
 
     /// Sends a round before a strike, and repeats it as soon as the remaining nodes serve again.
@@ -248,7 +344,7 @@ final class RetryProbe {
                     tryAmong(nodes, now -> load.isOver() || isOver.test(now), sent::repeatAt)
                             .thenCompose(
                                     isServed -> isServed ? isInSituation() : completedFuture(false))
-                            .thenAccept(isTested -> recordIf(isTested, mistake, sent));
+                            .thenAccept(isTested -> recordIf(isTested, mistake, sent.size()));
         }
 
         /// Whether the copies came after the event that the mistake needs. A failover needs another leader than before.

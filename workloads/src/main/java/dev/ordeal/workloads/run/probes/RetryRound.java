@@ -10,9 +10,8 @@ import dev.ordeal.nemesis.client.Completion;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Breach;
 import dev.ordeal.workloads.run.clients.RetryClient;
-import dev.ordeal.workloads.run.keys.RunKeys;
+import dev.ordeal.workloads.run.probes.RetryPreparation.Request;
 import dev.ordeal.workloads.run.recording.Recorder;
-import dev.ordeal.workloads.workload.ProbeRound.ChangeCase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,8 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import java.util.function.Predicate;
 
 /// One acknowledged request for each kind of change, each with a client and a key of its own, which a [RetryProbe] sends again later:
 ///
@@ -48,23 +45,18 @@ final class RetryRound {
     /// A copy that gets no result is sent once more, because the leader may just have changed.
     private static final int ATTEMPTS = 2;
 
-    private record Request(RetryClient client, Operation change, String key) {}
-
     private final ProbeCalls calls;
     private final Recorder recorder;
-
-    /// Takes the changes that only show that a node serves.
-    private final RunKeys.ProbeKey spare;
-
+    private final RetryPreparation preparation;
     private final List<Request> requests = new ArrayList<>();
 
     /// Whether a change of unknown outcome may still reach one of the keys.
     private boolean hasOpenChange;
 
-    RetryRound(ProbeCalls calls, Recorder recorder) {
+    RetryRound(ProbeCalls calls, Recorder recorder, RetryPreparation preparation) {
         this.calls = calls;
         this.recorder = recorder;
-        this.spare = calls.keys.takeProbeKey();
+        this.preparation = preparation;
         this.hasOpenChange = !calls.keys.hasFreshProbeKeys();
     }
 
@@ -74,77 +66,28 @@ final class RetryRound {
 
     /// Sends the requests to a node, and completes with whether it has acknowledged them.
     ///
-    /// @param isRepeatable tests the name of an operation
     /// @param overlaps whether copies follow without waiting for the answer, where that can show anything
-    CompletableFuture<Boolean> sendTo(
-            NodeId node,
-            Function<NodeId, RetryClient> newClient,
-            Predicate<String> isRepeatable,
-            boolean overlaps) {
-        return calls.sendAll(node, spare.openings())
-                .thenCompose(
-                        opened -> opened ? changeKey(node, spare.name()) : completedFuture(false))
-                .thenCompose(serves -> {
-                    if (!serves) {
-                        return completedFuture(false);
-                    }
-                    Map<String, List<Operation>> openings = new HashMap<>();
-                    List<ChangeCase> cases =
-                            planCases(openings).stream()
-                                    .filter(each -> isRepeatable.test(each.change().get().f()))
-                                    .toList();
-                    // On the keys of the load, one case may have spoilt the key of another.
-                    return ProbeCalls.allInTurn(
-                            cases,
-                            each ->
-                                    send(each, openings, newClient.apply(node), overlaps)
-                                            .thenApply(isDone ->
-                                                    isDone || !calls.keys.hasFreshProbeKeys()));
-                })
+    CompletableFuture<Boolean> sendTo(NodeId node, boolean overlaps) {
+        return preparation
+                .prepareAt(node, request -> send(request, overlaps))
                 .thenApply(isDone -> isDone && !requests.isEmpty());
     }
 
-    /// @param openings receives the operations that must come first on each key
-    private List<ChangeCase> planCases(Map<String, List<Operation>> openings) {
-        return calls.planRound(
-                        () -> {
-                            RunKeys.ProbeKey key = calls.keys.takeProbeKey();
-                            openings.put(key.name(), key.openings());
-                            return key.name();
-                        })
-                .changeCases();
-    }
-
-    private CompletableFuture<Boolean> send(
-            ChangeCase planned,
-            Map<String, List<Operation>> openings,
-            RetryClient client,
-            boolean overlaps) {
-        Operation change = planned.change().get();
-        String key = calls.workload.keys(change).getFirst();
-        List<Operation> earlier = new ArrayList<>(openings.getOrDefault(key, List.of()));
-        earlier.addAll(planned.preparation());
-        // A first request is not repeated, because it would rightly reopen a session that has
-        // expired.
-        if (earlier.isEmpty()) {
-            earlier.add(calls.workload.change(spare.name(), calls.takeValue()));
-        }
-        Function<Operation, CompletableFuture<Boolean>> sendLast =
-                overlaps ? last -> sendOverlapping(last, client) : client::send;
-        return ProbeCalls.allInTurn(earlier, each -> noteIfDone(each, client.send(each)))
-                .thenCompose(isPrepared ->
-                        isPrepared
-                                ? noteIfDone(change, sendLast.apply(change))
-                                : completedFuture(false))
+    private CompletableFuture<Boolean> send(Request request, boolean overlaps) {
+        Operation change = request.change();
+        RetryClient client = request.client();
+        return preparation
+                .noteIfDone(
+                        change, overlaps ? sendOverlapping(change, client) : client.send(change))
                 .thenApply(isDone -> {
                     client.close();
-                    return isDone && requests.add(new Request(client, change, key));
+                    return isDone && requests.add(request);
                 });
     }
 
     /// Sends a change, and copies of it while it is still open, if a second effect can show then. That finds a store which looks for
     /// a request only among those that it has applied.
-    private CompletableFuture<Boolean> sendOverlapping(Operation change, RetryClient client) {
+    private CompletableFuture<Completion> sendOverlapping(Operation change, RetryClient client) {
         if (CUMULATIVE.contains(change.f())) {
             return client.sendWithCopies(change, OVERLAPPING_COPIES, () -> {});
         }
@@ -156,7 +99,7 @@ final class RetryRound {
     }
 
     /// Sends a write and its copies while other clients replace its value. If one of those succeeds, the value must never return.
-    private CompletableFuture<Boolean> raceWithCas(Operation write, RetryClient client) {
+    private CompletableFuture<Completion> raceWithCas(Operation write, RetryClient client) {
         String key = write.requiredKey();
         List<CompletableFuture<Completion>> replacements = new ArrayList<>();
         Runnable replace =
@@ -165,41 +108,32 @@ final class RetryRound {
                                         client.node(),
                                         Operation.cas(key, write.text(), calls.takeValue()))
                                 .ifPresent(replacements::add);
-        CompletableFuture<Boolean> sent = client.sendWithCopies(write, OVERLAPPING_COPIES, replace);
-        return sent.thenCompose(isDone ->
+        CompletableFuture<Completion> sent =
+                client.sendWithCopies(write, OVERLAPPING_COPIES, replace);
+        return sent.thenCompose(outcome ->
                         CompletableFuture.allOf(replacements.toArray(CompletableFuture[]::new)))
-                .thenCompose(ended -> read(client.node(), key))
+                .thenCompose(ended -> preparation.read(client.node(), key))
                 .thenCompose(value -> sent);
-    }
-
-    private CompletableFuture<Boolean> noteIfDone(
-            Operation change, CompletableFuture<Boolean> sent) {
-        return sent.thenApply(isDone -> {
-            if (isDone) {
-                calls.keys.noteProbed(change);
-            }
-            return isDone;
-        });
     }
 
     private CompletableFuture<Boolean> changeKey(NodeId node, String key) {
         Operation change = calls.workload.change(key, calls.takeValue());
-        return noteIfDone(
-                change,
-                calls.send(node, change)
-                        .thenApply(completion -> {
-                            hasOpenChange |=
-                                    completion instanceof Completion.Unknown
-                                            && !key.equals(spare.name());
-                            return ProbeCalls.isServed(completion);
-                        }));
+        return calls.send(node, change)
+                .thenApply(completion -> {
+                    hasOpenChange |= completion instanceof Completion.Unknown;
+                    if (ProbeCalls.isServed(completion)) {
+                        calls.keys.noteProbed(change);
+                    }
+                    return ProbeCalls.isServed(completion);
+                });
     }
 
     /// Sends each request again, the latest first, and completes with whether the node was serving meanwhile.
     CompletableFuture<Boolean> repeatAt(NodeId node) {
         Map<String, Completion> answersByKind = new HashMap<>();
         // A change that gets no answer makes the checks slower, so a read goes first.
-        return read(node, spare.name())
+        return preparation
+                .read(node, preparation.spareKey())
                 .thenCompose(trial ->
                         trial instanceof Completion.Ok
                                 ? ProbeCalls.allInTurn(
@@ -214,14 +148,16 @@ final class RetryRound {
 
     private CompletableFuture<Boolean> repeat(
             Request request, NodeId node, int attempts, Map<String, Completion> answersByKind) {
-        boolean needsChangeOfKey = NEED_CHANGE_OF_KEY.contains(request.change.f());
-        return changeKey(node, needsChangeOfKey ? request.key : spare.name())
-                .thenCompose(serves ->
+        CompletableFuture<Boolean> changed =
+                NEED_CHANGE_OF_KEY.contains(request.change().f())
+                        ? changeKey(node, request.key())
+                        : preparation.changeSpareKey(node);
+        return changed.thenCompose(serves ->
                         serves
                                 ? repeatBetweenReads(request, node)
                                 : completedFuture(Optional.empty()))
                 .thenCompose(answer -> {
-                    answer.ifPresent(given -> answersByKind.put(request.change.f(), given));
+                    answer.ifPresent(given -> answersByKind.put(request.change().f(), given));
                     return answer.isEmpty() || ProbeCalls.isServed(answer.get()) || attempts == 1
                             ? completedFuture(answer.isPresent())
                             : repeat(request, node, attempts - 1, answersByKind);
@@ -231,10 +167,10 @@ final class RetryRound {
     /// Completes with the answer to the copy; empty if it was not sent, or the key was not read afterwards.
     private CompletableFuture<Optional<Completion>> repeatBetweenReads(
             Request request, NodeId node) {
-        CompletableFuture<Completion> before = read(node, request.key);
+        CompletableFuture<Completion> before = preparation.read(node, request.key());
         CompletableFuture<Optional<Completion>> answer =
-                before.thenCompose(ended -> request.client.repeatAt(node));
-        return answer.thenCompose(ended -> read(node, request.key))
+                before.thenCompose(ended -> request.client().repeatAt(node));
+        return answer.thenCompose(ended -> readAfterCopy(request, node))
                 .thenApply(after -> {
                     if (answer.join().isPresent()) {
                         checkUnchanged(request, node, before.join(), after);
@@ -243,20 +179,23 @@ final class RetryRound {
                 });
     }
 
-    /// Reads a key. A queue is only read at the end of the run, so its read succeeds here without a value.
-    private CompletableFuture<Completion> read(NodeId node, String key) {
-        return calls.workload
-                .read(key)
-                .filter(Operation::reads)
-                .map(read -> calls.send(node, read))
-                .orElseGet(() -> completedFuture(Completion.done()));
+    /// Reads the key of a request. A queue has no read, so it gets a dequeue for its element and one for a duplicate. That cannot wait
+    /// for the end of the run, because only this node may have applied the copy.
+    private CompletableFuture<Completion> readAfterCopy(Request request, NodeId node) {
+        if (!Set.of(Operation.ENQUEUE, Operation.DEQUEUE).contains(request.change().f())) {
+            return preparation.read(node, request.key());
+        }
+        Operation dequeue = Operation.dequeue(request.key());
+        return calls.sendInTurn(node, List.of(dequeue, dequeue))
+                .thenApply(isServed ->
+                        isServed ? Completion.done() : new Completion.Failed("not served"));
     }
 
     /// Records a violation if the copy has changed its key.
     /// The check of the history finds a second effect, too, but cannot name its cause. A watch may lag, so it is left to that check.
     private void checkUnchanged(Request request, NodeId node, Completion before, Completion after) {
         boolean isWatched =
-                calls.workload.read(request.key).stream()
+                calls.workload.read(request.key()).stream()
                         .anyMatch(read -> read.f().equals(Operation.WATCH));
         if (hasOpenChange
                 || isWatched
@@ -285,7 +224,7 @@ final class RetryRound {
             return;
         }
         for (Request request : requests) {
-            if (request.change.f().equals(Operation.CAS)) {
+            if (request.change().f().equals(Operation.CAS)) {
                 String sentence = describeCopy(request, node) + ", which refused it";
                 recorder.recordBreach(new Breach(RepeatedAnswers.RULE, sentence, List.of(node)));
             }
@@ -294,6 +233,6 @@ final class RetryRound {
 
     private static String describeCopy(Request request, NodeId node) {
         return "process %s sent its acknowledged %s of %s again to %s"
-                .formatted(request.client.process(), request.change.f(), request.key, node);
+                .formatted(request.client().process(), request.change().f(), request.key(), node);
     }
 }

@@ -3,16 +3,19 @@ package dev.ordeal.workloads.run.probes;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.reach.ServiceCase;
+import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.ProbePlanner;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.ServiceFaults;
 import dev.ordeal.workloads.run.clients.RecoveryWait;
 import dev.ordeal.workloads.run.control.LoadTime;
+import dev.ordeal.workloads.run.probes.ProbeStrikes.Running;
 import dev.ordeal.workloads.run.strikes.StrikeProbe;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,16 +23,23 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Probes availability under the held strikes that isolate nobody: a crash of a minority, or a partial partition. Each is aimed at the
 /// leader, and lasts until the other nodes serve or their silence is a violation.
 final class ServiceProbes {
+    /// How much earlier than the others some followers are no longer heard by the leader. It is no multiple of a usual timeout.
+    private static final long STAGGER_NANOS = 270_000_000L;
+
     private final Cluster cluster;
     private final ProbeCalls calls;
     private final RecoveryWait recovery;
     private final LoadTime load;
+    private final ProbeStrikes strikes;
     private final boolean knowsLeader;
     private final long stallNanos;
     private final long bridgeNanos;
@@ -46,11 +56,13 @@ final class ServiceProbes {
             Cluster cluster,
             ProbeCalls calls,
             RecoveryWait recovery,
-            LoadTime load) {
+            LoadTime load,
+            ProbeStrikes strikes) {
         this.cluster = cluster;
         this.calls = calls;
         this.recovery = recovery;
         this.load = load;
+        this.strikes = strikes;
         this.knowsLeader = planner.knowsLeader();
         this.stallNanos = spec.cluster().computeStallNanos();
         this.bridgeNanos = planner.planService().computeDisruptionNanos();
@@ -80,7 +92,12 @@ final class ServiceProbes {
         int turn = turns.merge(kind, 1, Integer::sum);
         List<NodeId> nodes = promised.listNodes();
         NodeId victim = leader.filter(any -> knowsLeader).orElse(nodes.get(turn % nodes.size()));
-        return promised.aimAt(victim, kind, strike.fault(), leader, strike.choice()).orElse(drawn);
+        return promised.aimAt(victim, kind, strike.fault(), leader, strike.choice())
+                .map(course ->
+                        kind == ServiceCase.BRIDGED
+                                ? promised.leaveInMinority(victim, course)
+                                : course)
+                .orElse(drawn);
     }
 
     /// Classifies the course of a strike; empty unless the other nodes must serve during it. They need not once a node is lost.
@@ -89,23 +106,45 @@ final class ServiceProbes {
                 .flatMap(it -> it.classify(strike.fault(), course));
     }
 
-    StrikeProbe newProbe(ProbeTurns.Turn turn, ServiceCase.Hit hit) {
-        return new Probe(turn, hit);
+    StrikeProbe newProbe(ProbeTurns.Turn turn, Course course, ServiceCase.Hit hit) {
+        return new Probe(turn, course, hit);
     }
 
     private final class Probe implements StrikeProbe {
         private final ProbeTurns.Turn turn;
+        private final Course course;
         private final ServiceCase.Hit hit;
         private long inForceNanos;
 
-        Probe(ProbeTurns.Turn turn, ServiceCase.Hit hit) {
+        /// Cuts some of the strike's links ahead of it; null if there is no such cut.
+        private @Nullable Running earlyCut;
+
+        Probe(ProbeTurns.Turn turn, Course course, ServiceCase.Hit hit) {
             this.turn = turn;
+            this.course = course;
             this.hit = hit;
         }
 
         @Override
         public CompletableFuture<Void> runBeforeStrike() {
-            return turn.takeRounds();
+            return turn.takeRounds()
+                    .thenCompose(taken ->
+                            hit.kind() == ServiceCase.DEAF && turn.rounds().isPresent()
+                                    ? recovery.delayStrikesUntil(prepareDeafLeader(), load)
+                                    : completedFuture(null));
+        }
+
+        /// Prepares the hardest case of a leader that hears nobody. Its retries must reach the followers, also over new connections.
+        /// And they must do so at different times: followers that miss it together elect in a gap between two retries, while those
+        /// that miss it in turn refuse each other their votes. So it first loses a minority of them.
+        private CompletableFuture<Void> prepareDeafLeader() {
+            cluster.connectThroughOneWayCuts(true);
+            if (!(course.steps().getFirst().injection() instanceof Injection.Cut(var links))) {
+                return completedFuture(null);
+            }
+            SortedSet<Link> first = new TreeSet<>(links.stream().limit(links.size() / 2).toList());
+            earlyCut = strikes.begin(turn.strike.fault(), Course.of(new Injection.Cut(first)));
+            return earlyCut.inForce().thenCompose(struck -> load.waitFor(STAGGER_NANOS));
         }
 
         @Override
@@ -117,7 +156,9 @@ final class ServiceProbes {
         public CompletableFuture<Void> runBeforeLift() {
             return turn.rounds()
                     .map(rounds -> recovery.delayStrikesUntil(awaitService(rounds), load))
-                    .orElseGet(() -> completedFuture(null));
+                    .orElseGet(() -> completedFuture(null))
+                    .thenCompose(
+                            over -> earlyCut == null ? completedFuture(null) : earlyCut.lift());
         }
 
         /// No further strike begins meanwhile, so `progress` gets a stretch without other faults.
@@ -145,6 +186,7 @@ final class ServiceProbes {
 
         @Override
         public CompletableFuture<Void> runAfterLift() {
+            cluster.connectThroughOneWayCuts(false);
             return turn.finish(List.of());
         }
     }

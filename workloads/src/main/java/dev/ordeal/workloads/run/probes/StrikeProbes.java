@@ -93,7 +93,7 @@ final class StrikeProbes implements StrikeProber {
                         strikes,
                         isolations,
                         spec.seed());
-        this.service = new ServiceProbes(spec, planner, cluster, calls, recovery, load);
+        this.service = new ServiceProbes(spec, planner, cluster, calls, recovery, load, strikes);
         this.catchUp =
                 new CatchUpProbe(
                         scenario,
@@ -222,7 +222,7 @@ final class StrikeProbes implements StrikeProber {
         }
         if (isOnlyForService(strike)) {
             return service.classify(strike, course)
-                    .map(hit -> service.newProbe(turns.begin(strike, plan), hit))
+                    .map(hit -> service.newProbe(turns.begin(strike, plan), course, hit))
                     .orElse(StrikeProbe.NONE);
         }
         boolean isHeld = isHeld(strike);
@@ -247,7 +247,17 @@ final class StrikeProbes implements StrikeProber {
         }
         StrikeProbe probe = isolations.newProbe(turn, disruption, leader);
         List<NodeId> victims = disruption.victims().stream().map(NodeId::new).toList();
-        return isHeld ? retries.addToAbsence(probe, victims, leader) : probe;
+        if (!isHeld) {
+            return probe;
+        }
+        StrikeProbe withRetries = retries.addToAbsence(probe, victims, leader);
+        boolean forcesFailover =
+                turn.awaitsFailover
+                        && disruption.kind() == Disruption.Kind.CUT
+                        && disruption.fits(disruptions.nodes().size());
+        return leader.filter(node -> forcesFailover && victims.contains(node))
+                .map(node -> retries.addToCutOfLeader(withRetries, node, catchUp::newPromotion))
+                .orElse(withRetries);
     }
 
     /// A cut into two equal halves isolates no minority. The half with the leader is probed like one.
