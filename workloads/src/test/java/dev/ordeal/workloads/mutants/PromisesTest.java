@@ -159,7 +159,8 @@ final class PromisesTest {
     @Test
     void aShortRunWithManyProbesIsNotTakenForEndlessWork() {
         String faults = "membership,partition,power";
-        MutantRun run = new MutantRun(Amnesia.NONE, "list-append", faults, Setting.SLOW_ELECTIONS, 52);
+        MutantRun run =
+                new MutantRun(Amnesia.NONE, "list-append", faults, Setting.SLOW_ELECTIONS, 52);
 
         assertThat(run.runOnlyProbes().verdict()).isInstanceOf(Verdict.Valid.class);
     }

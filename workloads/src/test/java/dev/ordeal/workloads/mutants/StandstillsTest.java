@@ -97,9 +97,7 @@ final class StandstillsTest {
     @Test
     @Tag("nightly")
     void everyMutantIsViolated() {
-        assertThat(listRuns())
-                .filteredOn(run -> !isCaught(run))
-                .isEmpty();
+        assertThat(listRuns()).filteredOn(run -> !isCaught(run)).isEmpty();
     }
 
     /// A request for a lock may rightly wait for ever, so a run in which only those get no answer is undecided.
