@@ -41,6 +41,8 @@ public record Damage(
     public static final String LOSS_OR_STALE_READ = "data loss or stale read";
     public static final String STALE_READ = "stale read";
 
+    private static final int MAX_HEADLINE_LENGTH = 200;
+
     /// An exact number of lost changes.
     public static Damage ofLoss(long count, long total, String unit) {
         return new Damage(Fate.LOST, count, total, unit, 0, false);
@@ -81,14 +83,17 @@ public record Damage(
         return counted;
     }
 
-    /// Returns the sentence of a violation: its first piece of evidence with its amount, and then the amounts of the other kinds.
+    /// Returns the sentence of a violation: its first piece of evidence with its amount, and then the amounts of the other kinds if it
+    /// has room for them. Their evidence has them in any case.
     public static String formatHeadline(List<Evidence> evidence) {
-        return evidence.getFirst().headline()
-                + evidence.stream()
+        String first = evidence.getFirst().headline();
+        String others =
+                evidence.stream()
                         .skip(1)
                         .map(Evidence::damage)
                         .filter(Objects::nonNull)
                         .map(damage -> "; also, " + damage.describeShare())
                         .collect(Collectors.joining());
+        return first.length() + others.length() <= MAX_HEADLINE_LENGTH ? first + others : first;
     }
 }

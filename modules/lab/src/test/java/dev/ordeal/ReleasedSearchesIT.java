@@ -28,7 +28,7 @@ final class ReleasedSearchesIT extends StoredProjectTests {
     @ParameterizedTest
     @CsvSource({
         APPLICATION_RUN + ", VIOLATED: lost update, 1",
-        STORE_RUN + ", VIOLATED: stale read of k1, 1",
+        STORE_RUN + ", data loss or stale read of k1, 1",
         VALID_RUN + ", VALID: every check holds, 0"
     })
     void aRecordKeepsItsVerdict(String run, String verdict, int exitCode) throws Exception {

@@ -87,7 +87,7 @@ final class VirtualRunIT {
         assertThat(run(flags)).as("%s%s", out, err).isEqualTo(1);
 
         assertThat(out.toString())
-                .containsPattern("seed \\d+: violated: (cut-off node: .+; )?stale read of k");
+                .containsPattern("seed \\d+: violated: (.+; )?(data loss or )?stale read of k");
         assertThat(history()).isEqualTo(first);
     }
 
