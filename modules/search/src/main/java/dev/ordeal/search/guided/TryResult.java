@@ -6,6 +6,7 @@ import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.judge.ExcuseQuotes;
 import dev.ordeal.checker.progress.OperationProgress;
+import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.Try;
@@ -120,7 +121,8 @@ record TryResult(
         return lengths;
     }
 
-    /// Other tries may compare the pairs that this one could not, and the probed one tests the mistakes.
+    /// Other tries may compare the pairs that this one could not, and the probed one tests the mistakes. Many preemptions wait
+    /// for places that run seldom.
     private static List<Bound> listBounds(Scenario plan, Outcome outcome) {
         Stream<Bound> ofChecks =
                 outcome.judgement().findings().stream()
@@ -128,7 +130,10 @@ record TryResult(
                         .flatMap(finding -> finding.bounds().stream())
                         .filter(bound ->
                                 bound.kind() != Bound.Kind.UNTESTED_MISTAKE
-                                        || plan.rules().probes().sendsProbes());
+                                        || plan.rules().probes().sendsProbes())
+                        .filter(bound ->
+                                bound.kind() != Bound.Kind.FEWER_STRIKES
+                                        || !plan.plan().needs(Control.PREEMPT));
         return Stream.of(
                         ChecksTurnedOff.find(plan).stream(),
                         ofChecks,

@@ -5,6 +5,7 @@ import dev.ordeal.search.Rng;
 import dev.ordeal.search.coverage.Candidate;
 import dev.ordeal.search.coverage.Feature;
 import dev.ordeal.search.strategy.PreemptedThreads;
+import dev.ordeal.search.strategy.RestartBudget;
 import dev.ordeal.search.strategy.Weights;
 import dev.ordeal.search.strategy.Window;
 import java.util.ArrayList;
@@ -87,6 +88,9 @@ public final class PreemptionTries {
             Window window = draws.window(base, 0, base.endNanos(), Window.SECOND, rng);
             strikes.addAll(
                     PreemptedThreads.drawStrikes(window, base.scenario().plan().arrivals().size()));
+        } else {
+            // The code that starts a node would be half of the places, and runs in few tries.
+            strikes.removeIf(strike -> RestartBudget.restarts(strike.fault()));
         }
         if (!knowsPlaces() || LATER_SURVEYS.contains(turns.indexOf(index))) {
             strikes.add(PreemptedThreads.planSurvey());

@@ -35,6 +35,11 @@ public final class PlaceCatalog {
         return all.isEmpty();
     }
 
+    /// Returns the sum of the weights of its places.
+    int weight() {
+        return all.size();
+    }
+
     /// Draws a place, and prefers those at shared data. Often a package is drawn first, so that large libraries do not crowd out the small
     /// program that uses them.
     PlaceName draw(Rng rng) {

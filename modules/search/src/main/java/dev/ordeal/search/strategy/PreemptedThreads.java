@@ -25,9 +25,15 @@ public final class PreemptedThreads {
 
     private static final int MAX_OPERATIONS_OF_HOLD = 20;
 
+    /// In a large program, most places are in other threads and under other locks, or run seldom. So several preemptions overlap there, one
+    /// for each such weight of places.
+    private static final int WEIGHT_PER_OVERLAP = 400;
+
+    private static final int MAX_OVERLAP = 3;
+
     private PreemptedThreads() {}
 
-    /// Draws preemptions one after the other for the whole window. Each waits for its place, which costs nothing.
+    /// Draws preemptions for the whole window. Each waits for its place, which costs nothing.
     ///
     /// @param operations how many begin in the window
     public static List<Strike> drawStrikes(Window window, long operations) {
@@ -35,6 +41,8 @@ public final class PreemptedThreads {
         long gapNanos = window.lengthNanos() / Math.max(1, operations);
         // A client that has given up would not see what the thread does afterwards.
         long maxNanos = Math.max(MIN_HOLD_NANOS, window.spec().timeout().toNanos() / 2);
+        int overlap =
+                Math.clamp(window.events().places.weight() / WEIGHT_PER_OVERLAP, 1, MAX_OVERLAP);
         List<Strike> strikes = new ArrayList<>();
         for (long at = window.fromNanos(); at < window.toNanos(); ) {
             long nanos =
@@ -47,7 +55,7 @@ public final class PreemptedThreads {
             Trigger trigger = new Trigger(window.events().places.draw(rng).event(), 1, false);
             Strike strike = window.strike(at, nanos, CallFault.PREEMPT).triggeredBy(trigger);
             strikes.add(strike);
-            at += rng.between(strike.durationNanos() / 2, 3 * strike.durationNanos() / 2);
+            at += rng.between(strike.durationNanos() / 2, 3 * strike.durationNanos() / 2) / overlap;
         }
         return strikes;
     }
