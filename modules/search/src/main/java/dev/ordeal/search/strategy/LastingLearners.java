@@ -1,14 +1,13 @@
 package dev.ordeal.search.strategy;
 
-import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
-import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
-import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.nemesis.fault.Partition;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.search.Rng;
+import dev.ordeal.workloads.plan.Disruptions;
 import dev.ordeal.workloads.plan.Goals;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,8 +18,7 @@ import java.util.List;
 /// Most of these windows cut the learners off together with a minority of the voters, again and again. That side has a majority only if
 /// a learner counts, in a commit, a read or an election. The other windows have any faults.
 record LastingLearners(Window window) {
-    private static final Fault BOTH_WAYS = new Partition(Partition.Shape.HALVES);
-    private static final Fault ONE_WAY = new Partition(Partition.Shape.ONE_WAY);
+    private static final Fault CUT = new Partition(Partition.Shape.HALVES);
 
     boolean isPossible() {
         return countVoters() >= 2 && (!listPermanent().isEmpty() || allows(Membership.DEMOTION));
@@ -59,13 +57,12 @@ record LastingLearners(Window window) {
                             learners, Membership.DEMOTION, atNanos, window.lengthNanos(), rng));
             atNanos += rng.between(window.electionNanos() / 2, 2 * window.electionNanos());
         }
-        List<Fault> cuts = window.faults(List.of(BOTH_WAYS, ONE_WAY)::contains);
-        if (cuts.isEmpty() || !rng.percent(Weights.LEARNER_CUTS_PERCENT)) {
+        if (!allows(CUT) || !rng.percent(Weights.LEARNER_CUTS_PERCENT)) {
             strikes.addAll(new QuickSuccession(Weights.QUICK_CRASH_PERCENT).strikes(window));
             return strikes;
         }
         while (atNanos < window.toNanos()) {
-            List<Strike> ofCut = drawCut(rng.oneOf(cuts), learners, atNanos);
+            List<Strike> ofCut = drawCut(learners, atNanos);
             strikes.addAll(ofCut);
             atNanos =
                     ofCut.getLast().endNanos()
@@ -74,44 +71,53 @@ record LastingLearners(Window window) {
         return strikes;
     }
 
-    /// Draws one cut, which is the last of the strikes. A cut in one direction lets nothing reach the side of the learners.
+    /// Draws one cut, which is the last of the strikes.
     ///
-    /// Where the system has transfers, one puts the leader on that side. Another may then give the other side a leader at once, while
-    /// the old one has not missed its followers yet.
-    private List<Strike> drawCut(Fault fault, List<NodeId> learners, long fromNanos) {
+    /// Where the system has transfers, one puts the leader on the side of the learners. The cut may then fall into the election that a
+    /// second transfer causes. The other side so gets a leader at once, while the old one has not missed its followers yet.
+    private List<Strike> drawCut(List<NodeId> learners, long fromNanos) {
         Rng rng = window.rng();
-        List<NodeId> others = new ArrayList<>(listNodes());
-        others.removeAll(learners);
-        Collections.shuffle(others, rng.random());
+        List<NodeId> voters = new ArrayList<>(listNodes());
+        voters.removeAll(learners);
+        Collections.shuffle(voters, rng.random());
         List<NodeId> side =
-                new ArrayList<>(others.subList(0, Math.max(1, (others.size() - 1) / 2)));
+                new ArrayList<>(voters.subList(0, Math.max(1, (voters.size() - 1) / 2)));
         side.addAll(learners);
-        others.removeAll(side);
+        boolean hasLeader =
+                allows(Membership.TRANSFER) && rng.percent(Weights.LEARNER_BESIDE_LEADER_PERCENT);
+        long atNanos = fromNanos + (hasLeader ? window.electionNanos() / 3 : 0);
+        Strike cut =
+                window.strike(
+                                atNanos,
+                                rng.between(window.electionNanos(), 2 * window.electionNanos()),
+                                CUT)
+                        .resolved(atNanos, new Disruptions(listNodes()).cutOff(side));
+        if (!hasLeader) {
+            return List.of(cut);
+        }
+        Strike toSide = transferTo(side.getFirst(), fromNanos);
+        NodeId successor = voters.getLast();
+        return window.events()
+                .ofFailover(rng)
+                .filter(any -> rng.percent(Weights.LEARNER_CUT_IN_TRANSFER_PERCENT))
+                .map(event ->
+                        List.of(
+                                toSide,
+                                transferTo(successor, atNanos),
+                                cut.triggeredBy(triggerBefore(event, successor))))
+                .orElseGet(() -> List.of(toSide, cut));
+    }
 
-        List<Strike> strikes = new ArrayList<>();
-        long atNanos = fromNanos;
-        if (allows(Membership.TRANSFER) && rng.percent(Weights.LEARNER_BESIDE_LEADER_PERCENT)) {
-            strikes.add(transferTo(side.getFirst(), atNanos));
-            atNanos += window.electionNanos() / 2;
-            if (rng.percent(Weights.LEARNER_CUT_IN_TRANSFER_PERCENT)) {
-                strikes.add(transferTo(others.getFirst(), atNanos));
-                atNanos += fault.equals(ONE_WAY) ? 0 : rng.between(0, 4 * window.roundTripNanos());
-            }
-        }
-        List<Link> links = new ArrayList<>();
-        for (NodeId outside : others) {
-            for (NodeId inside : side) {
-                links.add(new Link(outside, inside));
-                if (fault.equals(BOTH_WAYS)) {
-                    links.add(new Link(inside, outside));
-                }
-            }
-        }
-        long durationNanos = rng.between(window.electionNanos(), 3 * window.electionNanos());
-        strikes.add(
-                window.strike(atNanos, durationNanos, fault)
-                        .resolved(atNanos, Course.of(new Injection.Cut(links))));
-        return strikes;
+    private static Trigger triggerBefore(String event, NodeId node) {
+        return new Trigger(
+                event,
+                node,
+                /* nth= */ 1,
+                /* diskCalls= */ 0,
+                /* after= */ false,
+                /* delayNanos= */ 0,
+                /* inStart= */ false,
+                /* inRelay= */ false);
     }
 
     private Strike transferTo(NodeId node, long atNanos) {

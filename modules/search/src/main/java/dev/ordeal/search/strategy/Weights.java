@@ -209,8 +209,8 @@ public final class Weights {
     public static final int DECIDING_LEARNER_PERCENT = 60;
     public static final int OTHER_LEARNER_PERCENT = 15;
     public static final int LEARNER_CUTS_PERCENT = 70;
-    public static final int LEARNER_BESIDE_LEADER_PERCENT = 75;
-    public static final int LEARNER_CUT_IN_TRANSFER_PERCENT = 60;
+    public static final int LEARNER_BESIDE_LEADER_PERCENT = 80;
+    public static final int LEARNER_CUT_IN_TRANSFER_PERCENT = 70;
 
     /// The further turns of four nodes among the [#NODE_COUNTS], if one of them can be a learner. No smaller cluster has three voters besides.
     public static final int TURNS_OF_FOUR_WITH_LEARNER = 5;
