@@ -93,6 +93,7 @@ final class ExamTest {
     }
 
     @Test
+    @Tag("nightly")
     void theNodeLeadsOnceBeforeItsRestartAndOnceAfterIt() {
         Scenario plan =
                 planStrikeAtN3(Mutant.NONE, "register", "partition:one", PromisingStore.NAME)
@@ -133,6 +134,7 @@ final class ExamTest {
     }
 
     @Test
+    @Tag("nightly")
     void aCorrectStorePasses() {
         assertPasses(
                 "register",

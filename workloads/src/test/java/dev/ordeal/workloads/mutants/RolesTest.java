@@ -36,6 +36,7 @@ final class RolesTest {
     }
 
     @Test
+    @Tag("nightly")
     void noChangeOfTheMembersConcernsAPermanentLearner() {
         Scenario plan =
                 new MutantRun(Mutant.NONE, "register", "membership", Setting.FOUR_NODES, 1)
