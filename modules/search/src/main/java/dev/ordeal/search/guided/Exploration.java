@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 
 /// `ordeal explore` as a library: runs [GuidedPlans] in a [Search], writes the [Journal], and triages violations. It prints nothing.
 public final class Exploration {
-    /// A try can take minutes, so a violation cancels those beside it. Quick ones may finish: then the search finds the same on any number
+    /// A try can take minutes, so a violation that ends the search cancels those beside it. Quick ones may finish: then the search finds the same on any number
     /// of cores, and shrinking reuses their warm JVMs.
     private static final Duration WAIT_FOR_OTHER_TRIES = Duration.ofSeconds(3);
 
@@ -265,7 +265,7 @@ public final class Exploration {
                     @Override
                     public void preview(long index, TryResult result) {
                         if (!plans.rulesOutDataSize(Math.toIntExact(index), result)
-                                && result.bugs().stream().anyMatch(triage.seenBugs::needsTriage)
+                                && mayEndSearch(index, result)
                                 && triesThatCancelled.add(index)) {
                             ofTries.cancelAfter(WAIT_FOR_OTHER_TRIES);
                         }
@@ -274,11 +274,11 @@ public final class Exploration {
                     @Override
                     public boolean accept(TryResult ofNextTry) throws InterruptedException {
                         TryResult result = excuseIfTrial(ofNextTry);
-                        boolean mayBeNew =
+                        boolean needsTriage =
                                 result.bugs().stream().anyMatch(triage.seenBugs::needsTriage);
-                        if (mayBeNew || !result.maskingChecks().isEmpty()) {
+                        if (needsTriage || !result.maskingChecks().isEmpty()) {
                             waiting.add(result);
-                            if (mayBeNew) {
+                            if (mayEndSearch(nextIndex, result)) {
                                 ofTries.cancelAfter(WAIT_FOR_OTHER_TRIES);
                             }
                             return false;
@@ -299,6 +299,14 @@ public final class Exploration {
                     }
                 });
         return waiting;
+    }
+
+    /// Whether a try seems to have a new bug that ends the search. Only then are the tries beside it cancelled, because otherwise they
+    /// would have to run again. Any thread may ask.
+    private boolean mayEndSearch(long index, TryResult result) {
+        return listener.stopsAtNewBug()
+                && !result.bugs().isEmpty()
+                && triage.seemsNew(plans.plan(index), result);
     }
 
     /// Takes the result of the next try. If that is the trial of a size that was refused, it is no violation.

@@ -16,6 +16,7 @@ import dev.ordeal.search.planning.TryPlanner;
 import dev.ordeal.search.serial.SerialLesson;
 import dev.ordeal.search.triage.BugId;
 import dev.ordeal.search.triage.Confirmed;
+import dev.ordeal.search.triage.EvidenceTime;
 import dev.ordeal.search.triage.KnownBugs;
 import dev.ordeal.search.triage.SeenBugs;
 import dev.ordeal.search.triage.SeenBugs.Novelty;
@@ -41,7 +42,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /// Takes the violations of a search to findings, and reports each bug once.
 final class SearchTriage {
@@ -94,6 +94,18 @@ final class SearchTriage {
         }
     }
 
+    /// Whether a violated try has a bug that resembles no known one. Only its triage can tell for sure.
+    boolean seemsNew(Scenario plan, TryResult result) {
+        Judgement judgement = VerdictJson.parse(result.verdict());
+        return result.bugs().stream()
+                .filter(seenBugs::needsTriage)
+                .anyMatch(bug -> match(new Violation(bug, plan, judgement).notShrunk()).isEmpty());
+    }
+
+    private Optional<Signature> match(Violation violation) {
+        return seenBugs.match(violation).or(() -> known.match(violation));
+    }
+
     boolean endsSearch() {
         return hasNewBug && listener.stopsAtNewBug();
     }
@@ -130,7 +142,8 @@ final class SearchTriage {
                                     triageBug(
                                             planRepetition(plan, suspect),
                                             VerdictJson.parse(result.verdict()),
-                                            result.loadUntilEvidenceNanos().get(suspect),
+                                            result.cuts()
+                                                    .getOrDefault(suspect, EvidenceTime.Cut.NONE),
                                             suspect,
                                             suspect.equals(result.bugs().getFirst())
                                                     ? seen.sentence()
@@ -181,7 +194,7 @@ final class SearchTriage {
                                         triageBug(
                                                 plan,
                                                 outcome.judgement(),
-                                                /* loadNanos= */ null,
+                                                EvidenceTime.Cut.NONE,
                                                 bug,
                                                 bug.toSignature().violation(),
                                                 Suspects.NONE),
@@ -240,17 +253,16 @@ final class SearchTriage {
                     : plan;
         }
 
-        /// @param loadNanos how much of the load the bug needs; null: all
         private Novelty triageBug(
                 Scenario plan,
                 Judgement judgement,
-                @Nullable Long loadNanos,
+                EvidenceTime.Cut cut,
                 BugId suspect,
                 String what,
                 Suspects suspects)
                 throws InterruptedException {
             long cpuSeconds = cpuSeconds();
-            Triage triage = triage().suspecting(suspects).cuttingAt(loadNanos);
+            Triage triage = triage().suspecting(suspects).cuttingAt(cut);
             Triaged found = triage.recognizeAtOnce(plan, suspect, judgement).orElse(null);
             String next =
                     triage.mayShrink()
@@ -305,10 +317,6 @@ final class SearchTriage {
             }
         }
 
-        private Optional<Signature> match(Violation violation) {
-            return seenBugs.match(violation).or(() -> known.match(violation));
-        }
-
         /// What was hard to find is worth more runs.
         private Triage triage() {
             return new Triage(results, interrupt)
@@ -319,7 +327,7 @@ final class SearchTriage {
                             time.multipliedBy(2).dividedBy(3))
                     .explaining(time.dividedBy(3))
                     .withNodeCounts(planner.possibleNodeCounts())
-                    .knowing(this::match)
+                    .knowing(SearchTriage.this::match)
                     .watchedBy(listener);
         }
     }

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param bugs of the unshrunk plan; empty unless it is violated
 /// @param verdict its judgement as JSON, which unlike the object can be sent between machines; empty unless it is violated
-/// @param loadUntilEvidenceNanos for the bugs that showed during the load, how much of the load they need
+/// @param cuts for each bug, what of the plan came after its evidence
 /// @param maskingChecks the violated checks, if a check of the user got no verdict beside them. A violated run does not wait for late work
 /// @param bounds without those that the search accounts for by itself
 /// @param advice by its topic: notes that the user should read during the search, and only once
@@ -50,7 +50,7 @@ record TryResult(
         List<BugId> bugs,
         String verdict,
         Map<BugId, Suspects> suspects,
-        Map<BugId, Long> loadUntilEvidenceNanos,
+        Map<BugId, EvidenceTime.Cut> cuts,
         List<String> maskingChecks,
         List<Bound> bounds,
         Map<String, String> advice,
@@ -97,7 +97,7 @@ record TryResult(
                                                                 bug, plan, outcome.judgement()),
                                                         outcome.history()),
                                         (first, same) -> first)),
-                findLoadsUntilEvidence(bugs, plan, outcome),
+                findCuts(bugs, plan, outcome),
                 maskingChecks(plan, outcome),
                 listBounds(plan, outcome),
                 collectAdvice(outcome),
@@ -110,15 +110,16 @@ record TryResult(
                 outcome.trace().syscalls());
     }
 
-    private static Map<BugId, Long> findLoadsUntilEvidence(
+    private static Map<BugId, EvidenceTime.Cut> findCuts(
             List<BugId> bugs, Scenario plan, Outcome outcome) {
-        Map<BugId, Long> lengths = new HashMap<>();
+        Map<BugId, EvidenceTime.Cut> cuts = new HashMap<>();
         for (BugId bug : bugs) {
-            EvidenceTime.findLengthOfLoad(
-                            new Violation(bug, plan, outcome.judgement()), outcome.history())
-                    .ifPresent(nanos -> lengths.put(bug, nanos));
+            cuts.put(
+                    bug,
+                    EvidenceTime.findCut(
+                            new Violation(bug, plan, outcome.judgement()), outcome.history()));
         }
-        return lengths;
+        return cuts;
     }
 
     /// Other tries may compare the pairs that this one could not, and the probed one tests the mistakes. Many preemptions wait

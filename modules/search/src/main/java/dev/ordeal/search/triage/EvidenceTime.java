@@ -6,8 +6,14 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.search.coverage.Features;
-import java.util.OptionalLong;
+import dev.ordeal.workloads.plan.Scenario;
+import java.io.Serializable;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -16,6 +22,28 @@ public final class EvidenceTime {
     private static final long MARGIN_NANOS = 1_000_000;
 
     private EvidenceTime() {}
+
+    /// The end of a plan that a violation does not need.
+    ///
+    /// @param loadNanos the time of the load at which the evidence was complete
+    /// @param laterStrikes the ids of the strikes that were still waiting for their probes then. These keep a load going beyond its length
+    public record Cut(long loadNanos, List<Integer> laterStrikes) implements Serializable {
+        public static final Cut NONE = new Cut(Long.MAX_VALUE, List.of());
+
+        /// Returns the plan without that end; empty if that leaves nothing out.
+        Optional<Scenario> applyTo(Scenario plan) {
+            boolean isShorter = loadNanos < plan.spec().time().toNanos();
+            if (!isShorter && laterStrikes.isEmpty()) {
+                return Optional.empty();
+            }
+            Scenario shorter = isShorter ? plan.until(loadNanos) : plan;
+            return Optional.of(
+                    shorter.withStrikes(
+                            shorter.strikes().stream()
+                                    .filter(strike -> !laterStrikes.contains(strike.id()))
+                                    .toList()));
+        }
+    }
 
     /// The time of the history at which the evidence was complete; the end of the history if it has no times.
     static long findInHistory(Violation violation, History history) {
@@ -47,16 +75,28 @@ public final class EvidenceTime {
         return LongStream.concat(ofClients, ofNodes);
     }
 
-    /// The length to which the load can be cut; empty if the evidence came only after the load, or the plan has episodes.
-    public static OptionalLong findLengthOfLoad(Violation violation, History history) {
+    /// Finds what the run did after its evidence. That is nothing if the evidence came only after the load, or the plan has episodes.
+    public static Cut findCut(Violation violation, History history) {
+        Scenario plan = violation.plan();
         long endNanos = findInHistory(violation, history) + MARGIN_NANOS;
-        boolean canCut =
-                violation.plan().plan().episodes().isEmpty()
-                        && violation.plan().plan().upgrade().isEmpty()
-                        && endNanos < Features.phaseNanos(history, RunPhase.HEAL);
-        return canCut
-                ? OptionalLong.of(
-                        Math.max(1, endNanos - Features.phaseNanos(history, RunPhase.LOAD)))
-                : OptionalLong.empty();
+        if (!plan.plan().episodes().isEmpty()
+                || plan.plan().upgrade().isPresent()
+                || endNanos >= Features.phaseNanos(history, RunPhase.HEAL)) {
+            return Cut.NONE;
+        }
+        Set<Integer> begun =
+                history.nemesis(NemesisEvent.FaultInjected.class)
+                        .filter(struck -> struck.timeNanos() <= endNanos)
+                        .map(struck -> struck.fault().id())
+                        .collect(Collectors.toSet());
+        List<Integer> heldStrikes = plan.rules().probes().heldStrikes();
+        // The probe before the next strike may be what has shown the violation.
+        List<Integer> later =
+                plan.strikes().stream()
+                        .map(Strike::id)
+                        .filter(id -> heldStrikes.contains(id) && !begun.contains(id))
+                        .skip(1)
+                        .toList();
+        return new Cut(Math.max(1, endNanos - Features.phaseNanos(history, RunPhase.LOAD)), later);
     }
 }

@@ -83,7 +83,7 @@ public final class Triage {
     private Duration shrinkingTime = Duration.ZERO;
     private Duration explainingTime = Duration.ZERO;
     private Suspects suspects = Suspects.NONE;
-    private @Nullable Long loadUntilEvidenceNanos;
+    private EvidenceTime.Cut evidenceCut = EvidenceTime.Cut.NONE;
     private IntPredicate mayHaveNodes = nodes -> true;
     private Function<Violation, Optional<Signature>> known = violation -> Optional.empty();
     private Listener listener = new Listener() {};
@@ -120,17 +120,9 @@ public final class Triage {
     }
 
     /// Begins with the plan [cut off at its evidence][EvidenceTime]. If that shows the bug, the whole plan does not run again.
-    ///
-    /// @param loadNanos null if the evidence needs the whole load
-    public Triage cuttingAt(@Nullable Long loadNanos) {
-        loadUntilEvidenceNanos = loadNanos;
+    public Triage cuttingAt(EvidenceTime.Cut cut) {
+        evidenceCut = cut;
         return this;
-    }
-
-    private Optional<Scenario> cutAtEvidence(Scenario plan) {
-        return Optional.ofNullable(loadUntilEvidenceNanos)
-                .filter(nanos -> nanos < plan.spec().time().toNanos())
-                .map(plan::until);
     }
 
     /// Ends as soon as the plan is small enough to be recognized by `match`.
@@ -150,7 +142,7 @@ public final class Triage {
         if (mayShrink() || plan.isSerialCheck(bug.check()) || plan.onlyComparesVersions()) {
             return Optional.empty();
         }
-        return Violation.of(bug, cutAtEvidence(plan).orElse(plan), judgement)
+        return Violation.of(bug, evidenceCut.applyTo(plan).orElse(plan), judgement)
                 .flatMap(found -> recognize(found, classify(found, maxRuns == 0)));
     }
 
@@ -181,7 +173,8 @@ public final class Triage {
         Optional<Triaged> ofShrunk = shrunk == null ? Optional.empty() : conclude(shrunk, bug);
         // A triage that only confirms takes the plan as it is.
         return ofShrunk.or(() ->
-                cutAtEvidence(plan)
+                evidenceCut
+                        .applyTo(plan)
                         .flatMap(cut -> confirm(cut, bug, "", NOT_SHRUNK::write))
                         .or(() -> confirm(plan, bug, "", NOT_SHRUNK::write))
                         .map(found -> identify(found, classify(found.violation(), maxRuns == 0))));
@@ -332,7 +325,7 @@ public final class Triage {
         List<Scenario> excerpts = new ArrayList<>();
         if (bug != null) {
             excerpts.addAll(suspects.listPlans(plan));
-            cutAtEvidence(plan).ifPresent(excerpts::add);
+            evidenceCut.applyTo(plan).ifPresent(excerpts::add);
         }
         for (Scenario excerpt : excerpts) {
             // The whole plan needs a run too, if none of its parts shows the bug.
@@ -401,7 +394,8 @@ public final class Triage {
                                 && known.apply(soFar.violation()).isPresent();
                 return !deadline.isCancelled() && !isRecognized;
             });
-            shrinker.shrink(cutAtEvidence(whole).orElse(whole), !suspects.subsets().isEmpty());
+            shrinker.shrink(
+                    evidenceCut.applyTo(whole).orElse(whole), !suspects.subsets().isEmpty());
             return shrinker.result();
         }
     }
