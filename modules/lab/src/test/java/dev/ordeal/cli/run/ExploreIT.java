@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -114,6 +115,36 @@ final class ExploreIT {
         Path store = directory.resolve("store.py");
         Files.writeString(
                 store, Files.readString(store).replace("listener = ", code + "\nlistener = "));
+    }
+
+    /// No time passes between two lines of a program, so only a strike at the line itself shows this bug. Sixty others come first.
+    @Test
+    @Tag("benchmark")
+    void aBugThatNeedsAPauseAtARareLineIsFound() throws IOException {
+        ExploredStore.in(directory, CORRECT);
+        beforeListening(
+                """
+                import itertools, time
+                saves, has_restarted, save_file = itertools.count(), bool(values), save
+                def save():
+                    count = next(saves)
+                    if count == 0:
+                        for first, second in itertools.product("ghijkl", "mnopqrstuv"):
+                            os.write(2, f"usual line {first}{second}\\n".encode())
+                    if count == 20 and has_restarted:
+                        began = time.monotonic()
+                        os.write(2, b"rebuilds its index\\n")
+                        if time.monotonic() - began > 0.3:
+                            values.clear()
+                    save_file()
+                """);
+
+        explore(1, "--tries 80 --faults kill,pause --shrink 0s");
+
+        assertThat(Plans.read(directory.resolve("results/latest/plan.json")).strikes())
+                .anyMatch(strike ->
+                        strike.trigger() != null
+                                && strike.trigger().event().equals("log rebuilds its index"));
     }
 
     /// The nodes of the store do not replicate.

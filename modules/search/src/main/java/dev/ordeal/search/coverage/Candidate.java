@@ -45,11 +45,16 @@ public record Candidate(Scenario whole, long endNanos) {
     public Candidate endingFaultsAt(long nanos, long maxRecoveryNanos) {
         Timing timing = Objects.requireNonNull(whole.timing());
         Timing.Round recovery = new Timing.Round(nanos, timing.latencyNanos(), timing.syncNanos());
+        List<Timing.Round> rounds =
+                Stream.concat(
+                                timing.laterRounds().stream().filter(it -> it.atNanos() < nanos),
+                                Stream.of(recovery))
+                        .toList();
         List<Strike> earlier =
                 whole.strikes().stream().filter(strike -> strike.atNanos() < nanos).toList();
         return new Candidate(
                 whole.withStrikes(earlier)
-                        .withTiming(timing.withLaterRounds(List.of(recovery)).endingAtRecovery()),
+                        .withTiming(timing.withLaterRounds(rounds).endingAtRecovery()),
                 Math.min(longestNanos(), nanos + maxRecoveryNanos));
     }
 

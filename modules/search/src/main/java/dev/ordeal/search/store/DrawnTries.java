@@ -53,10 +53,23 @@ record DrawnTries(
         return surveys.slack.addDrawn(plan, surveys.electionNanos(), rng);
     }
 
-    /// Call it only if the corpus has plans.
+    /// Draws a follow-up, which needs a corpus with plans. If its load has the room, that goes on after its faults until the cluster serves.
     Candidate drawFollowUp(Rng rng) {
-        return surveys.slack.removeUnlessAllowed(
-                draws.drawFollowUp(surveys.electionNanos(), window -> window, rng).orElseThrow());
+        long electionNanos = surveys.electionNanos();
+        Candidate plan =
+                surveys.slack.removeUnlessAllowed(
+                        draws.drawFollowUp(electionNanos, window -> window, rng).orElseThrow());
+        return mayAwaitRecovery() && plan.endNanos() + electionNanos < plan.longestNanos()
+                ? plan.endingFaultsAt(plan.endNanos(), MAX_ELECTIONS_OF_RECOVERY * electionNanos)
+                : plan;
+    }
+
+    /// Only a simulation has rounds, and an upgrade keeps its load going by itself.
+    private boolean mayAwaitRecovery() {
+        Space space = draws.space();
+        return space.base().cluster().isVirtual()
+                && space.base().upgradeFrom() == null
+                && !space.fixed().contains(Space.Part.TIME);
     }
 
     /// Ends the faults of a random plan after a few elections, and its load soon afterwards, unless the user has set `--time`.
@@ -65,9 +78,7 @@ record DrawnTries(
             return plan;
         }
         long faultsEndNanos = ELECTIONS_WITH_FAULTS * electionNanos;
-        // Only a simulation has rounds, and an upgrade keeps its load going by itself.
-        return draws.space().base().cluster().isVirtual()
-                        && draws.space().base().upgradeFrom() == null
+        return mayAwaitRecovery()
                 ? plan.endingFaultsAt(faultsEndNanos, MAX_ELECTIONS_OF_RECOVERY * electionNanos)
                 : new Candidate(plan.whole(), Math.min(plan.endNanos(), faultsEndNanos));
     }

@@ -9,12 +9,12 @@ enum TryGroup {
     /// Surveys and trials of sizes. They come when they are needed, and so do the probed tries.
     SURVEYS(0, 1),
     PROBES(0, 4),
-    DRAWN(15, 1),
+    DRAWN(13, 1),
     REACTIVE(33, 3),
     FOLLOW_UPS(17, 2),
-    FIRST_PASS(20, 3),
-    CATCH_UP(10, 3),
-    MAJORITY(5, 2),
+    FIRST_PASS(25, 3),
+    CATCH_UP(8, 2),
+    MAJORITY(4, 3),
     /// Only programs with native threads have these, in addition to the hundred percent.
     PREEMPTIONS(25, 2);
 

@@ -1,5 +1,6 @@
 package dev.ordeal.search.strategy;
 
+import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
@@ -53,17 +54,25 @@ public record QuickSuccession(int crashPercent) implements FaultStrategy {
     }
 
     /// Defers some crashes to the next write or fsync of an operation. The restart costs the same, and the crash can also tear a write.
+    /// Sometimes that call fails instead, after which most programs exit too.
     private static Strike maybeDeferToDiskCall(Strike crash, Window window) {
         Rng rng = window.rng();
-        List<Fault> ofOneNode = window.faultsOfOne(Weights.CRASHES);
+        List<Fault> ofOneNode = new ArrayList<>(window.faultsOfOne(Weights.CRASHES));
+        ofOneNode.addAll(window.faults(CallFault.FAIL::equals));
         if (ofOneNode.isEmpty() || !rng.percent(Weights.QUICK_CRASH_AT_DISK_CALL_PERCENT)) {
             return crash;
         }
+        Fault fault = rng.oneOf(ofOneNode);
         return window.events()
                 .ofOperationsOnDisk(rng)
                 .map(event ->
-                        window.strike(crash.atNanos(), crash.durationNanos(), rng.oneOf(ofOneNode))
-                                .triggeredBy(new Trigger(event, 1, EventRule.isAfter(event, rng))))
+                        window.strike(crash.atNanos(), crash.durationNanos(), fault)
+                                .triggeredBy(
+                                        new Trigger(
+                                                event,
+                                                1,
+                                                fault != CallFault.FAIL
+                                                        && EventRule.isAfter(event, rng))))
                 .orElse(crash);
     }
 

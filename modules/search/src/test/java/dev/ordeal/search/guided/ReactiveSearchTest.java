@@ -106,6 +106,7 @@ final class ReactiveSearchTest {
                     assertThat(listEarlyStrikes(plan)).isEqualTo(listEarlyStrikes(original));
                     assertThat(listEarlyArrivals(plan)).isEqualTo(listEarlyArrivals(original));
                     assertThat(plan.laterRounds())
+                            .filteredOn(round -> !round.purpose().isEmpty())
                             .isEqualTo(
                                     original.laterRounds().stream()
                                             .filter(round -> round.atNanos() <= RARE_NANOS)
