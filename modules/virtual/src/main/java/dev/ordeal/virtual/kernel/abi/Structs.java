@@ -386,10 +386,9 @@ public final class Structs {
         private Elf64Shdr() {}
     }
 
-    /// `Elf64_Rela`, with the two halves of `r_info`
+    /// `Elf64_Rela`
     public static final class Elf64Rela {
-        public static final int R_TYPE = 8;
-        public static final int R_SYM = 12;
+        public static final int R_INFO = 8;
         public static final int R_ADDEND = 16;
         public static final int SIZE = 24;
 

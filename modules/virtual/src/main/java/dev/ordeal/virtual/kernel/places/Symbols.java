@@ -93,8 +93,10 @@ final class Symbols {
         ByteBuffer names = file.read(".dynstr");
         for (int at = 0; at < table.limit(); at += Elf64Rela.SIZE) {
             long slot = table.getLong(at);
-            int symbolAt = table.getInt(at + Elf64Rela.R_SYM) * Elf64Sym.SIZE;
-            if (table.getInt(at + Elf64Rela.R_TYPE) == R_X86_64_RELATIVE) {
+            // The upper half is the index of the symbol, and the lower one the type.
+            long info = table.getLong(at + Elf64Rela.R_INFO);
+            int symbolAt = (int) (info >>> Integer.SIZE) * Elf64Sym.SIZE;
+            if ((int) info == R_X86_64_RELATIVE) {
                 pointers.put(slot, table.getLong(at + Elf64Rela.R_ADDEND));
             } else if (symbolAt > 0 && symbolAt < symbols.limit()) {
                 String symbol = ElfFile.text(names, symbols.getInt(symbolAt));
