@@ -369,12 +369,12 @@ public final class PlanJson {
         PlanText.write(plan, Files.newBufferedWriter(file));
     }
 
-    /// Converts a plan to a tree for [#write(ObjectNode, Path)]. Its arrivals are an embedded object, which becomes JSON only there.
     /// Describes the settings of a simulated system and of its surroundings for a reader, under the names that a plan has for them.
     public static Map<String, String> describe(Conditions conditions) {
         return ConditionsJson.describe(conditions);
     }
 
+    /// Converts a plan to a tree for [#write(ObjectNode, Path)]. Its arrivals are an embedded object, which becomes JSON only there.
     public static ObjectNode toTree(Scenario scenario) {
         RunPlan plan = scenario.plan();
         Optional<GeneratedDemands.Generator> generator =

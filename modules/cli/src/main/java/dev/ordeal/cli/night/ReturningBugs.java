@@ -35,7 +35,8 @@ record ReturningBugs(Violations violations, Suite suite) {
                 .findFirst();
     }
 
-    /// Another class of damage is always another bug. While a bug is open, another anomaly or class of fault is another bug. Another rule inside the nodes is not.
+    /// Whether a violation may be this bug under another id. That needs the same class of damage. While the bug is open, it must also have
+    /// the same anomaly and class of fault, and may differ only in the rule that was broken inside the nodes.
     private boolean mayHaveOtherId(Sightings bug, Violation found) {
         String id = bug.signature().id();
         if (bug.signature().severity() != found.bug().severity()) {
