@@ -35,8 +35,8 @@ record ReturningBugs(Violations violations, Suite suite) {
                 .findFirst();
     }
 
-    /// Whether a violation may be this bug under another id. That needs the same class of damage. While the bug is open, it must also have
-    /// the same anomaly and class of fault, and may differ only in the rule that was broken inside the nodes.
+    /// Whether a violation may be this bug under another id. It never is with another class of damage. While the bug is open, only two
+    /// broken rules inside the nodes can be the same bug.
     private boolean mayHaveOtherId(Sightings bug, Violation found) {
         String id = bug.signature().id();
         if (bug.signature().severity() != found.bug().severity()) {
