@@ -225,7 +225,7 @@ final class DescriptionTest {
                 Arguments.of(
                         "nodes: 3",
                         "volumes: 3",
-                        "ordeal.yaml:2: there is no key \"volumes\": correct or remove it; the valid keys are name, settings, services, http, ports, attach, compose, nodes, start, environment, files, stop_signal, stop_grace_period, data_files, links, ready, members, leader, bootstrap, join, chores, faults, database, outside, client_of, client, claims, lacks, may_lose_commits, lock_expiry, operations, deduplicates, settle, tests, log, serial, checks, docker, ssh, inherit, cluster, date, secrets, tolerates, invariants, failover, availability"),
+                        "ordeal.yaml:2: there is no key \"volumes\": correct or remove it; the valid keys are name, settings, services, http, ports, attach, compose, nodes, start, environment, files, stop_signal, stop_grace_period, data_files, links, ready, members, leader, bootstrap, join, chores, faults, database, outside, client_of, client, claims, lacks, may_lose_commits, lock_expiry, operations, deduplicates, settle, tests, log, serial, checks, docker, ssh, inherit, cluster, date, secrets, tolerates, invariants, failover, availability, never_elected"),
                 Arguments.of(
                         "{client: 8000, peer: 9000}",
                         "{peer: 9000}",
