@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("nightly")
 final class ReleasedCrashesIT extends StoredProjectTests {
     private static final List<String> IDS = List.of("76674c5d24", "6e49c760b2", "d75d142f48");
+
+    /// The runs that break the rule of the last id also have a stale read, for which that release had no id.
+    private static final String STALE_READ = "745d4eb842";
+
     private static final String NEXT_NIGHT = "nightly suite.yaml --date 2026-12-02 --revision two";
 
     ReleasedCrashesIT() {
@@ -42,7 +47,8 @@ final class ReleasedCrashesIT extends StoredProjectTests {
     void theNextNightKnowsEachBugAndListsBothNights() throws Exception {
         assertThat(inShop(NEXT_NIGHT + " --results night"))
                 .contains(IDS.stream().map("KNOWN "::concat).toList())
-                .doesNotContain("NEW");
+                .containsOnlyOnce("NEW")
+                .contains("NEW   " + STALE_READ);
 
         assertThat(shop().resolve("night/index.html"))
                 .content()
@@ -52,8 +58,9 @@ final class ReleasedCrashesIT extends StoredProjectTests {
     @Test
     void listedIdsMatchWithoutAnyStoredResults() throws Exception {
         StringBuilder known = new StringBuilder("fail_on: unlisted\nknown:\n");
-        IDS.forEach(
-                id -> known.append("  \"%s\": {issue: open, until: 2099-01-01}\n".formatted(id)));
+        for (String id : Stream.concat(IDS.stream(), Stream.of(STALE_READ)).toList()) {
+            known.append("  \"%s\": {issue: open, until: 2099-01-01}\n".formatted(id));
+        }
         Files.writeString(shop().resolve("suite.yaml"), known, StandardOpenOption.APPEND);
 
         assertThat(inShop(NEXT_NIGHT + " --results empty"))

@@ -504,7 +504,7 @@ final class AccountingTest {
                 List.of("bid + bid", ModelService.WRITES.getFirst()), Behaviour.LOSES_UPDATE);
         assertThat(night(1, 6).account().of(Kind.RACE)).anyMatch(ListedExperiment::hasResult);
         Path lines = directory.resolve("search-1/tries.jsonl");
-        Files.writeString(lines, Files.readString(lines).replace(",\"formatVersion\":7", ""));
+        Files.writeString(lines, Files.readString(lines).replaceAll(",\"formatVersion\":\\d+", ""));
 
         Account resumed = night(1, 2).account();
 
