@@ -479,11 +479,14 @@ public final class Strikes {
     }
 
     private List<NodeId> listTargets(Strike strike) {
+        if (strike.fault() instanceof AtService) {
+            return cluster.targets();
+        }
+        // A node that is gone for good cannot take over, so a transfer to it would test nothing.
+        Set<NodeId> unfit = strike.fault().equals(Membership.TRANSFER) ? cluster.lost() : Set.of();
         return cluster.targets().stream()
-                .filter(node -> strike.fault() instanceof AtService || !isSpared(node, strike))
-                .filter(node ->
-                        strike.fault() instanceof AtService
-                                || !Membership.spares(strike.fault(), node, cluster.roles()))
+                .filter(node -> !isSpared(node, strike) && !unfit.contains(node))
+                .filter(node -> !Membership.spares(strike.fault(), node, cluster.roles()))
                 .toList();
     }
 
