@@ -20,6 +20,8 @@ public interface Disassembler {
         OTHER
     }
 
+    /// One decoded instruction.
+    ///
     /// @param target the address of the function, the slot or the variable; 0 if the instruction has none
     /// @param mnemonic the same number for all instructions that do the same, whatever their operands
     record Instruction(long address, int length, Kind kind, long target, int mnemonic) {}
