@@ -16,6 +16,8 @@ public final class TestMeasurements {
         return create(cost, null, null, null);
     }
 
+    /// Returns the measurements of a try in which these have counted.
+    ///
     /// @param names faults such as `kill all`, of which a strike took effect and was observed
     public static Measurements withCounted(String... names) {
         return create(null, List.of(names), null, null);

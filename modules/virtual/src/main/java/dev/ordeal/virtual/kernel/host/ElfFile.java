@@ -17,6 +17,8 @@ import java.util.Optional;
 public final class ElfFile implements AutoCloseable {
     private static final int MAGIC = 0x464c457f;
 
+    /// One section header.
+    ///
     /// @param link the index of another section, such as that with the names of a symbol table
     public record Section(
             String name, int type, long flags, long address, long offset, long size, int link) {
