@@ -101,7 +101,7 @@ public final class ElfFile implements AutoCloseable {
         while (to >= 0 && to < table.limit() && table.get(to) != 0) {
             to++;
         }
-        return to == from ? "" : new String(table.array(), from, to - from, UTF_8);
+        return to == from ? "" : UTF_8.decode(table.slice(from, to - from)).toString();
     }
 
     @Override
