@@ -92,8 +92,12 @@ final class PreemptionIT {
         Path script = folder.resolve("threads");
         Files.writeString(
                 script,
-                "#!/usr/bin/python3\nimport threading, time\n"
-                        + "threading.Thread(target=time.sleep, args=[1]).start()\nprint('done')\n");
+                """
+                #!/usr/bin/python3
+                import threading, time
+                threading.Thread(target=time.sleep, args=[1]).start()
+                print('done')
+                """);
         assertThat(script.toFile().setExecutable(true)).isTrue();
         Run survey = run(script, PlaceName.ANY, Integer.MAX_VALUE);
 

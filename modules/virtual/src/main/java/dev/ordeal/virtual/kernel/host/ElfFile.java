@@ -85,6 +85,13 @@ public final class ElfFile implements AutoCloseable {
         return read(section.offset, Math.clamp(section.size, 0, Integer.MAX_VALUE / 2));
     }
 
+    public byte[] readBytes(Section section) {
+        ByteBuffer buffer = read(section);
+        byte[] bytes = new byte[buffer.remaining()];
+        buffer.get(bytes);
+        return bytes;
+    }
+
     private ByteBuffer read(long from, int size) {
         ByteBuffer bytes = ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
         byte[] part;

@@ -122,10 +122,13 @@ final class GoTable {
     private NavigableMap<Long, Integer> readValues(Map.Entry<Long, Integer> function, int field) {
         NavigableMap<Long, Integer> values = new TreeMap<>();
         int offset = bytes.getInt(function.getValue() + field);
+        if (offset == 0) {
+            return values;
+        }
         ByteBuffer in = bytes.duplicate().order(ByteOrder.LITTLE_ENDIAN);
         in.position(offsetOf(VALUES) + offset);
         long address = function.getKey();
-        for (int value = -1; offset != 0; address += Leb128.readUnsigned(in)) {
+        for (int value = -1; ; address += Leb128.readUnsigned(in)) {
             int zigzag = (int) Leb128.readUnsigned(in);
             if (zigzag == 0 && !values.isEmpty()) {
                 break;

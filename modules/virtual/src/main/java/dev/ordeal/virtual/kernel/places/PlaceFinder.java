@@ -4,6 +4,7 @@ import dev.ordeal.virtual.kernel.host.ElfFile;
 import dev.ordeal.virtual.kernel.places.Disassembler.Instruction;
 import dev.ordeal.virtual.kernel.places.Disassembler.Kind;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -62,7 +63,8 @@ final class PlaceFinder {
     }
 
     private void addSection(ElfFile.Section text) {
-        ByteBuffer code = file.read(text);
+        byte[] bytes = file.readBytes(text);
+        ByteBuffer code = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
         List<Symbols.Symbol> own = symbols.functionsIn(text).stream().filter(this::isOwn).toList();
         boolean isLarge = own.stream().mapToLong(Symbols.Symbol::size).sum() > MAX_CODE_BYTES;
         long decodedUntil = 0;
@@ -71,9 +73,9 @@ final class PlaceFinder {
             if (from < decodedUntil || function.size() > code.limit() - from) {
                 continue;
             }
-            decodedUntil = from + function.size();
+            decodedUntil = (long) from + function.size();
             List<Instruction> instructions =
-                    disassembler.decode(code.array(), from, function.size(), function.address());
+                    disassembler.decode(bytes, from, function.size(), function.address());
             List<Found> found = findSteps(instructions);
             if (isLarge && found.stream().noneMatch(each -> each.step.synchronizes)) {
                 continue;

@@ -37,7 +37,7 @@ public final class X86Disassembler implements Disassembler {
                             target,
                             decoded.getMnemonic()));
         }
-        return instructions;
+        return List.copyOf(instructions);
     }
 
     private Kind classify() {
