@@ -139,6 +139,7 @@ nav:
       - docs/inside/manual.md
       - docs/inside/releasing.md
       - docs/inside/checking.md
+      - docs/inside/probes.md
       - docs/inside/search.md
       - docs/inside/planted-bugs.md
       - docs/inside/performance.md
