@@ -147,7 +147,6 @@
             <configuration>
               <includes>
                 <include>dev/ordeal/NewJvm*.class</include>
-                <include>dev/ordeal/cli/VerboseLabMain.class</include>
               </includes>
             </configuration>
           </execution>

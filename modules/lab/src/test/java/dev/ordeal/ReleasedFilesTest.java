@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
 import dev.ordeal.cli.run.ExploreCommand;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.nemesis.system.Service;
@@ -56,7 +57,7 @@ final class ReleasedFilesTest {
     private final StringWriter out = new StringWriter();
 
     private int ordeal(String... arguments) {
-        return VerboseLabMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(out, true))
                 .execute(arguments);
@@ -151,7 +152,7 @@ final class ReleasedFilesTest {
 
     private static ExploreCommand explore(String system) {
         String[] arguments = (ReleasedProjectIT.SEARCH + " --system " + system).split(" ");
-        return VerboseLabMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .parseArgs(arguments)
                 .asCommandLineList()
                 .getLast()

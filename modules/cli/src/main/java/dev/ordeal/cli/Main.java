@@ -33,6 +33,7 @@ import dev.ordeal.cli.terminal.EndsProcess;
 import dev.ordeal.cli.terminal.KeepOption;
 import dev.ordeal.cli.terminal.Output;
 import dev.ordeal.cli.terminal.PluginsOption;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.nemesis.Closest;
 import dev.ordeal.nemesis.system.DescriptionFiles;
@@ -224,6 +225,9 @@ public final class Main implements BinaryOutput {
         }
         ordeal.getCommandSpec().version(Ordeal.version());
         HelpLayout.DEFAULT.applyTo(ordeal);
+        if ("1".equals(System.getenv("ORDEAL_VERBOSE"))) {
+            VerboseOption.showingLists(ordeal);
+        }
         return ordeal.registerConverter(Duration.class, new Durations())
                 .setUsageHelpWidth(110)
                 .setExecutionStrategy(Main::execute)

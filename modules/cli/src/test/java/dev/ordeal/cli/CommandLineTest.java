@@ -6,6 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import dev.ordeal.cli.run.RunCommand;
 import dev.ordeal.cli.terminal.Clusters;
 import dev.ordeal.cli.terminal.Durations;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
@@ -36,7 +37,7 @@ final class CommandLineTest {
     @TempDir Path folder;
 
     private int ordeal(String... arguments) {
-        return VerboseMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);
@@ -44,7 +45,7 @@ final class CommandLineTest {
 
     /// All commands with their subcommands. An alias has the same help. The list of all commands depends on other jars.
     static Stream<String> commands() {
-        return commands(VerboseMain.commandLine(), "").filter(name -> !name.isEmpty());
+        return commands(VerboseOption.showingLists(Main.commandLine()), "").filter(name -> !name.isEmpty());
     }
 
     private static Stream<String> commands(CommandLine command, String name) {

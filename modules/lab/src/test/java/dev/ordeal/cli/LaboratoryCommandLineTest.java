@@ -6,6 +6,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import dev.ordeal.cli.run.RunCommand;
 import dev.ordeal.cli.terminal.CommandSource;
 import dev.ordeal.cli.terminal.Durations;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.lab.bug.Bug;
 import dev.ordeal.lab.bug.Bugs;
 import dev.ordeal.lab.raft.sim.RaftTuning;
@@ -46,7 +47,7 @@ final class LaboratoryCommandLineTest {
     @TempDir Path folder;
 
     private int ordeal(String... arguments) {
-        return VerboseLabMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);
@@ -58,7 +59,7 @@ final class LaboratoryCommandLineTest {
                 new HashSet<>(CommandSource.commandsOf(CommandSource.sources()).keySet());
         brought.add("");
         brought.remove("node");
-        return commands(VerboseLabMain.commandLine(), "")
+        return commands(VerboseOption.showingLists(Main.commandLine()), "")
                 .filter(name -> brought.contains(name.split(" ", 2)[0]));
     }
 

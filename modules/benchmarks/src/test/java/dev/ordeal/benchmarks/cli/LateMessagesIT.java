@@ -2,7 +2,8 @@ package dev.ordeal.benchmarks.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Timing;
@@ -66,7 +67,7 @@ final class LateMessagesIT {
     private int execute(String command, StringWriter out) {
         PrintWriter writer = new PrintWriter(out, true);
         String[] words = (command + " --results " + folder.resolve("results")).split(" ", -1);
-        return VerboseLabMain.commandLine().setOut(writer).setErr(writer).execute(words);
+        return VerboseOption.showingLists(Main.commandLine()).setOut(writer).setErr(writer).execute(words);
     }
 
     private Path latest(String file) {

@@ -3,7 +3,8 @@ package dev.ordeal.cli.night;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,7 @@ final class BoardCampaignTest {
     void anUnknownRowIsRefusedBeforeTheNightBegins(@TempDir Path results) {
         assertThatThrownBy(() ->
                         campaign(Campaign.Kind.BOARD, "nosuch")
-                                .requireValid(VerboseLabMain.commandLine(), results))
+                                .requireValid(VerboseOption.showingLists(Main.commandLine()), results))
                 .hasMessageContaining("there is no row");
     }
 }

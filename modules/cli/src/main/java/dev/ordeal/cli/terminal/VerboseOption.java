@@ -2,7 +2,9 @@ package dev.ordeal.cli.terminal;
 
 import java.io.PrintWriter;
 import java.io.Writer;
+import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
@@ -12,12 +14,22 @@ public final class VerboseOption {
 
     @Option(
             names = NAME,
+            // Otherwise the option would invert a default of true.
+            fallbackValue = "true",
             description =
                     "Print the full lists, such as the checks, faults and notes, and the whole report of a violation. ORDEAL_VERBOSE=1 turns on the lists.")
     private boolean verbose;
 
     @Spec(Spec.Target.MIXEE)
     private CommandSpec command;
+
+    /// Makes the full lists the default of every command of this command line, as `ORDEAL_VERBOSE=1` asks.
+    public static CommandLine showingLists(CommandLine ordeal) {
+        return ordeal.setDefaultValueProvider(argument ->
+                argument instanceof OptionSpec option && option.longestName().equals(NAME)
+                        ? "true"
+                        : null);
+    }
 
     /// Whether the user has typed the option, which also asks for the whole report of a violation.
     public boolean isGiven() {
@@ -31,6 +43,6 @@ public final class VerboseOption {
 
     /// Whether the command prints its full lists.
     public boolean showsLists() {
-        return verbose || "1".equals(System.getenv("ORDEAL_VERBOSE"));
+        return verbose;
     }
 }

@@ -8,7 +8,8 @@ import dev.ordeal.checker.history.Formats;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.HistoryBuilder;
 import dev.ordeal.checker.history.Result;
-import dev.ordeal.cli.VerboseMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -48,7 +49,7 @@ final class CheckCommandTest {
             // Replace the placeholders by files of this test.
             all.add(argument.replace("@", folder + "/"));
         }
-        return VerboseMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(all.toArray(String[]::new));

@@ -2,7 +2,8 @@ package dev.ordeal.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.VerboseMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -68,7 +69,7 @@ final class UsualCheckTest {
         StringWriter expected = new StringWriter();
         StringWriter problems = new StringWriter();
         int exitCode =
-                VerboseMain.commandLine()
+                VerboseOption.showingLists(Main.commandLine())
                         .setOut(new PrintWriter(expected, true))
                         .setErr(new PrintWriter(problems, true))
                         .execute(words(arguments).toArray(String[]::new));

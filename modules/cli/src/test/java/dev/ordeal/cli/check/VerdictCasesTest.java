@@ -2,7 +2,8 @@ package dev.ordeal.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.VerboseMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -60,7 +61,7 @@ final class VerdictCasesTest {
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
         int exitCode =
-                VerboseMain.commandLine()
+                VerboseOption.showingLists(Main.commandLine())
                         .setOut(writer)
                         .setErr(writer)
                         .execute(example.arguments());

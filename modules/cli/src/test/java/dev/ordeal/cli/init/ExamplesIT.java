@@ -3,7 +3,8 @@ package dev.ordeal.cli.init;
 import static dev.ordeal.testing.Installed.assumePrograms;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.VerboseMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -29,7 +30,7 @@ final class ExamplesIT {
     @TempDir private Path folder;
 
     private int ordeal(String... arguments) {
-        return VerboseMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);

@@ -3,7 +3,8 @@ package dev.ordeal.cli.mutants;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.reach.Mistake;
-import dev.ordeal.cli.VerboseMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.workloads.mutants.Flaw;
 import dev.ordeal.workloads.mutants.Mutant;
 import dev.ordeal.workloads.mutants.MutantProgram;
@@ -181,7 +182,7 @@ enum Way {
         StringWriter printed = new StringWriter();
         PrintWriter out = new PrintWriter(printed, true);
         int exitCode =
-                VerboseMain.commandLine()
+                VerboseOption.showingLists(Main.commandLine())
                         .setOut(out)
                         .setErr(out)
                         .execute(

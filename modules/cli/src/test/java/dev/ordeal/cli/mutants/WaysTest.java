@@ -2,7 +2,8 @@ package dev.ordeal.cli.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.VerboseMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,7 +50,7 @@ final class WaysTest {
         List<String> ofWays =
                 Stream.of(Way.values()).flatMap(way -> way.commands.stream()).toList();
 
-        assertThat(VerboseMain.commandLine().getSubcommands().keySet())
+        assertThat(VerboseOption.showingLists(Main.commandLine()).getSubcommands().keySet())
                 .as("add a new command to Way, or list it as one without runs")
                 .filteredOn(command -> !WITHOUT_RUNS.contains(command))
                 .containsExactlyInAnyOrderElementsOf(Set.copyOf(ofWays));

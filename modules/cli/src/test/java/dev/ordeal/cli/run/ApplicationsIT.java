@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.ordeal.checker.history.Histories;
-import dev.ordeal.cli.VerboseMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.nemesis.netns.NetnsCluster;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
 import java.io.IOException;
@@ -65,7 +66,7 @@ final class ApplicationsIT {
         StringWriter printed = new StringWriter();
         PrintWriter out = new PrintWriter(printed, true);
         int code =
-                VerboseMain.commandLine()
+                VerboseOption.showingLists(Main.commandLine())
                         .setOut(out)
                         .setErr(out)
                         .execute(words.toArray(String[]::new));

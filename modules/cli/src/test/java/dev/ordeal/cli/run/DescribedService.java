@@ -2,7 +2,8 @@ package dev.ordeal.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.VerboseMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.nemesis.virtual.LinuxCluster;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,7 +29,7 @@ record DescribedService(Path directory) {
         StringWriter printed = new StringWriter();
         PrintWriter out = new PrintWriter(printed, true);
         int code =
-                VerboseMain.commandLine()
+                VerboseOption.showingLists(Main.commandLine())
                         .setOut(out)
                         .setErr(out)
                         .execute(arguments.replace("DIR", directory.toString()).split(" "));

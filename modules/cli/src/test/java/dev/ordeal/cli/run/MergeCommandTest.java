@@ -2,7 +2,8 @@ package dev.ordeal.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.VerboseMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -23,7 +24,7 @@ final class MergeCommandTest {
 
     private int ordeal(String line) {
         out.getBuffer().setLength(0);
-        return VerboseMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute((line + " --results " + results).split(" "));

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.ordeal.cli.VerboseMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.results.report.files.RunSummary;
 import dev.ordeal.results.site.Run;
 import dev.ordeal.workloads.session.ExitCode;
@@ -43,7 +44,7 @@ final class SeveralRunsTest {
     private int ordeal(String line) {
         out.getBuffer().setLength(0);
         err.getBuffer().setLength(0);
-        return VerboseMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute((line + " --results " + results).split(" "));

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.ordeal.checker.model.Model;
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
 import dev.ordeal.cli.run.ExploreCommand;
 import dev.ordeal.cli.run.RunCommand;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.junit.Ordeal;
 import dev.ordeal.junit.OrdealTest;
 import dev.ordeal.junit.SystemOrdeal;
@@ -33,7 +34,7 @@ final class JavaTestCampaignsTest {
     private static final String CLASS = Users.class.getName();
     private static final String NAME = "mine/JavaTestCampaignsTest$Users#";
 
-    private final TestCampaigns tests = new TestCampaigns(VerboseLabMain.commandLine());
+    private final TestCampaigns tests = new TestCampaigns(VerboseOption.showingLists(Main.commandLine()));
 
     @TempDir private Path folder;
 

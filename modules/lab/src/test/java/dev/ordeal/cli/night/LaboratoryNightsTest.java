@@ -6,9 +6,10 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.ordeal.checker.Severity;
 import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.commit.CommitRules;
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
 import dev.ordeal.cli.run.Plans;
 import dev.ordeal.cli.terminal.Choices;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.results.night.Night;
 import dev.ordeal.results.night.Night.Seen;
 import dev.ordeal.results.night.Night.State;
@@ -42,7 +43,7 @@ final class LaboratoryNightsTest {
 
     private int ordeal(String... arguments) {
         out.getBuffer().setLength(0);
-        return VerboseLabMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);

@@ -3,7 +3,8 @@ package dev.ordeal.cli.night;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.lab.cli.swarm.OtherBuild;
 import dev.ordeal.lab.swarm.SeedRange;
 import dev.ordeal.results.night.Night;
@@ -42,7 +43,7 @@ final class NightlyIT {
     @TempDir Path folder;
 
     private int ordeal(String... arguments) {
-        return VerboseLabMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(out, true))
                 .execute(arguments);

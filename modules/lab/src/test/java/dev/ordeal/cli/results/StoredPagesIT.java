@@ -2,7 +2,8 @@ package dev.ordeal.cli.results;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.results.page.Browser;
 import dev.ordeal.results.page.BrowserTab;
 import dev.ordeal.results.site.ResultsSite;
@@ -108,7 +109,7 @@ final class StoredPagesIT {
         PrintWriter writer = new PrintWriter(output, true);
         String[] command =
                 Stream.concat(Stream.of("check"), Stream.of(arguments)).toArray(String[]::new);
-        int exitCode = VerboseLabMain.commandLine().setOut(writer).setErr(writer).execute(command);
+        int exitCode = VerboseOption.showingLists(Main.commandLine()).setOut(writer).setErr(writer).execute(command);
         assertThat(exitCode).as(output.toString()).isEqualTo(1);
     }
 

@@ -2,7 +2,8 @@ package dev.ordeal.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -18,7 +19,7 @@ final class AnyProgramIT {
     private final StringWriter out = new StringWriter();
 
     private int ordeal(String arguments) {
-        return VerboseLabMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(out, true))
                 .execute(arguments.split(" "));

@@ -3,7 +3,8 @@ package dev.ordeal.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.NewJvm;
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.search.guided.ExploredStore;
 import dev.ordeal.virtual.kernel.Requirements;
@@ -42,7 +43,7 @@ final class ExploreIT {
                 Stream.of((command + " --results DIR/results").split("(?<!\\\\) ", -1))
                         .map(word -> word.replace("\\ ", " ").replace("DIR", directory.toString()))
                         .toArray(String[]::new);
-        assertThat(VerboseLabMain.commandLine().setOut(writer).setErr(writer).execute(words))
+        assertThat(VerboseOption.showingLists(Main.commandLine()).setOut(writer).setErr(writer).execute(words))
                 .as("%s", out)
                 .isEqualTo(exitCode);
     }

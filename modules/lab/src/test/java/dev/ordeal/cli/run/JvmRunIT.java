@@ -6,7 +6,8 @@ import com.sun.jdi.Bootstrap;
 import com.sun.jdi.VirtualMachine;
 import com.sun.jdi.connect.AttachingConnector;
 import com.sun.jdi.connect.Connector;
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.nemesis.cluster.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -35,7 +36,7 @@ final class JvmRunIT {
     @TempDir private Path folder;
 
     private int ordeal(String... arguments) {
-        return VerboseLabMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);

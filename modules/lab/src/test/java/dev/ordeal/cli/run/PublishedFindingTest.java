@@ -2,7 +2,8 @@ package dev.ordeal.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.results.record.Folders;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -21,7 +22,7 @@ final class PublishedFindingTest {
     private final StringWriter out = new StringWriter();
 
     private int ordeal(String arguments) {
-        return VerboseLabMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(out, true))
                 .execute(arguments.replace("@", folder + "/").split(" "));

@@ -2,7 +2,8 @@ package dev.ordeal.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
@@ -19,7 +20,7 @@ final class ReachTest {
 
     private List<String> ordeal(String line) {
         StringWriter out = new StringWriter();
-        VerboseLabMain.commandLine()
+        VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .execute((line + " --results " + results).split(" "));
         return out.toString().lines().toList();

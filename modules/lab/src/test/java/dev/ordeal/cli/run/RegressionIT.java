@@ -2,7 +2,8 @@ package dev.ordeal.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.descriptions.fetch.Commands;
 import dev.ordeal.virtual.kernel.Requirements;
 import java.io.IOException;
@@ -83,7 +84,7 @@ final class RegressionIT {
         String line =
                 command.matches("(init|keep) .*") ? command : command + " --results DIR/results";
         assertThat(
-                        VerboseLabMain.commandLine()
+                        VerboseOption.showingLists(Main.commandLine())
                                 .setOut(writer)
                                 .setErr(writer)
                                 .execute(line.replace("DIR", directory.toString()).split(" ", -1)))

@@ -5,7 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checker.history.Histories;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.FaultRef;
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.Scenario;
@@ -29,7 +30,7 @@ final class ReplayIT {
 
     private void ordeal(String... arguments) {
         int code =
-                VerboseLabMain.commandLine()
+                VerboseOption.showingLists(Main.commandLine())
                         .setOut(new PrintWriter(out, true))
                         .setErr(new PrintWriter(err, true))
                         .execute(arguments);

@@ -11,8 +11,8 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.cli.Main;
-import dev.ordeal.cli.VerboseLabMain;
 import dev.ordeal.cli.terminal.Output;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.nemesis.cluster.FakeTime;
 import dev.ordeal.nemesis.process.ProcessClocks;
 import java.io.IOException;
@@ -40,7 +40,7 @@ final class RunIT {
     private final StringWriter err = new StringWriter();
 
     private int ordeal(String... arguments) {
-        return VerboseLabMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);

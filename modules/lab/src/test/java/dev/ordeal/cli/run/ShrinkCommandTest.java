@@ -2,7 +2,8 @@ package dev.ordeal.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.nemesis.simulated.Conditions;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RunDirectory;
@@ -39,7 +40,7 @@ final class ShrinkCommandTest {
 
     private int ordeal(String... arguments) {
         out.getBuffer().setLength(0);
-        return VerboseLabMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute(arguments);

@@ -2,7 +2,8 @@ package dev.ordeal.cli.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RunDirectory;
 import dev.ordeal.workloads.plan.Scenario;
@@ -58,7 +59,7 @@ final class ShrinkIT {
 
     private int ordeal(String arguments) {
         out.getBuffer().setLength(0);
-        return VerboseLabMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(out, true))
                 .execute((arguments + " --results " + folder.resolve("results")).split(" ", -1));

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.lab.swarm.SeedRange;
 import dev.ordeal.lab.swarm.SeedResults;
 import dev.ordeal.results.record.Folders;
@@ -37,7 +38,7 @@ final class SparkIT {
     @TempDir Path results;
 
     private int sim(String arguments) {
-        return VerboseLabMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .execute(
                         ("sim register --master local-cluster[2,1,1024] --shard 1/1 --results "
                                         + results
@@ -95,7 +96,7 @@ final class SparkIT {
     void carriesOutRunsOnRealNodes() throws IOException {
         String runs =
                 "run ids --nodes 3 --time 10s --rate 20 --clients 30 --timeout 20s --seeds 1..2 --master local-cluster[2,1,1024] --results ";
-        assertThat(VerboseLabMain.commandLine().execute((runs + results).split(" "))).isZero();
+        assertThat(VerboseOption.showingLists(Main.commandLine()).execute((runs + results).split(" "))).isZero();
         try (Stream<Path> records = Files.list(results.resolve("runs"))) {
             assertThat(records).hasSize(2);
         }
@@ -104,7 +105,7 @@ final class SparkIT {
     /// The rows of the table for all histories in a folder, without the time that they took.
     private JsonNode judged(Path histories, String options) throws IOException {
         String check = "check " + histories + " --model register --shard 1/1 --results " + results;
-        assertThat(VerboseLabMain.commandLine().execute((check + options).split(" "))).isEqualTo(1);
+        assertThat(VerboseOption.showingLists(Main.commandLine()).execute((check + options).split(" "))).isEqualTo(1);
         JsonNode rows = ShardFile.read(results.resolve("shards/check-1-of-1.json")).results();
         rows.forEach(row -> ((ObjectNode) row).remove("millis"));
         return rows;
@@ -118,7 +119,7 @@ final class SparkIT {
             String command =
                     "explore register --system %s --rate 20 --time 2s --seed 1 --tries 10 --results %s %s"
                             .formatted(system, results, master);
-            assertThat(VerboseLabMain.commandLine().execute(command.split(" "))).isZero();
+            assertThat(VerboseOption.showingLists(Main.commandLine()).execute(command.split(" "))).isZero();
             journals.add(
                     Files.readString(
                             Folders.list(results.resolve("searches"))

@@ -4,7 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.github.dockerjava.core.DefaultDockerClientConfig;
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.junit.ChaosNode;
 import dev.ordeal.junit.Ordeal;
 import dev.ordeal.junit.OrdealTest;
@@ -81,7 +82,7 @@ final class AnyImageIT {
         String line =
                 "run register --keys 1 --clients 30 --rate 40 --seed 1 --system %s --results %s %s"
                         .formatted(file, directory.resolve("results"), arguments);
-        return VerboseLabMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(out, true))
                 .execute(line.split(" "));

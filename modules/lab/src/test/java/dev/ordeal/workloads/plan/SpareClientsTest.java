@@ -2,8 +2,9 @@ package dev.ordeal.workloads.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
 import dev.ordeal.cli.run.RunCommand;
+import dev.ordeal.cli.terminal.VerboseOption;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -12,7 +13,7 @@ import picocli.CommandLine;
 final class SpareClientsTest {
     private static Scenario planned(String options) {
         CommandLine run =
-                VerboseLabMain.commandLine()
+                VerboseOption.showingLists(Main.commandLine())
                         .parseArgs(
                                 ("run register --seed 1 --time 5s --faults kill " + options)
                                         .split(" "))

@@ -6,7 +6,8 @@ import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.data.RotatingWindow;
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.results.record.RecordException;
 import dev.ordeal.results.record.RunDirectory;
 import java.io.IOException;
@@ -45,7 +46,7 @@ final class DamagedRecordsTest {
     private static Path record(String name, int code, String command) throws IOException {
         Path results = folder.resolve(name);
         StringWriter out = new StringWriter();
-        CommandLine line = VerboseLabMain.commandLine();
+        CommandLine line = VerboseOption.showingLists(Main.commandLine());
         line.setOut(new PrintWriter(out, true));
         line.setErr(new PrintWriter(out, true));
         String[] arguments =

@@ -2,7 +2,8 @@ package dev.ordeal.lab.cli.swarm;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.ordeal.cli.VerboseLabMain;
+import dev.ordeal.cli.Main;
+import dev.ordeal.cli.terminal.VerboseOption;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -27,7 +28,7 @@ final class SimShardsTest {
 
     private int ordeal(String line) {
         out.getBuffer().setLength(0);
-        return VerboseLabMain.commandLine()
+        return VerboseOption.showingLists(Main.commandLine())
                 .setOut(new PrintWriter(out, true))
                 .setErr(new PrintWriter(err, true))
                 .execute((line + " --results " + results).split(" "));
