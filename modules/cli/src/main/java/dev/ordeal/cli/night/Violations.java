@@ -54,9 +54,6 @@ final class Violations {
     private final Repetitions repetitions;
     private long sightings;
 
-    /// The command of the run whose bug was last announced.
-    private String announcedCommand = "";
-
     /// @param listedIds those that the suite lists under `known`
     Violations(Progress begun, Set<String> listedIds, Path results, PrintWriter out) {
         this.earlier = begun.before();
@@ -271,12 +268,8 @@ final class Violations {
             String sentence,
             String command,
             List<Long> seeds) {
-        // A broken rule is usually the cause of the damage that its run has just announced.
-        boolean addsNothing =
-                signature.severity() == Severity.INTERNAL_RULE && command.equals(announcedCommand);
-        if (!known.contains(signature.id()) && !addsNothing) {
+        if (!known.contains(signature.id()) && !isRuleBehindNewBug(signature)) {
             out.printf("new: %s: %s%n", signature.check(), Secrets.KNOWN.masked(sentence));
-            announcedCommand = command;
         }
         Sightings seen = once(campaign, signature, sentence, command, seeds);
         interrupted.removeIf(bug ->
@@ -287,6 +280,17 @@ final class Violations {
             known.add(seen, Optional::empty);
         }
         sightings++;
+    }
+
+    /// Whether this is a broken rule that a run of one of tonight's new bugs has shown. It is usually the cause of that bug, and needs
+    /// no announcement of its own.
+    private boolean isRuleBehindNewBug(Signature signature) {
+        return signature.severity() == Severity.INTERNAL_RULE
+                && found.values().stream()
+                        .filter(bug -> earlier.find(bug.signature().id()).isEmpty())
+                        .flatMap(bug -> bug.trail().symptoms().stream())
+                        .map(Symptom::signature)
+                        .anyMatch(BugGroups.symptomOf(signature)::equals);
     }
 
     private Sightings once(

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfEnvironmentVariable;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Tests the short form that commands print to the standard output. Other tests capture the output, and get the full lists.
+/// Tests the short form that commands print by default. Most other tests ask for the full lists.
 @DisabledIfEnvironmentVariable(named = "ORDEAL_VERBOSE", matches = "1")
 final class ShortOutputTest {
     private static final String RUN = "run register --cluster sim --nodes 3 --time 2s --rate 20";
@@ -124,6 +124,28 @@ final class ShortOutputTest {
 
     @Test
     @Tag("nightly")
+    void simDescribesTwoViolatedSeedsAndCountsTheOthers() {
+        String sim = "sim register --seeds 1..4 --bug swapped-replies --time 2s --keep-going";
+
+        List<String> lines = ordeal(1, sim);
+
+        assertThat(lines).hasSizeLessThanOrEqualTo(MAX_LINES).endsWith("VIOLATED: 4 of 4 seeds");
+        assertThat(lines).filteredOn(line -> line.contains(" is violated: ")).hasSize(2);
+        assertThat(lines).contains("2 more runs recorded in " + results.resolve("runs"));
+        assertThat(ordeal(1, sim + " --verbose"))
+                .filteredOn(line -> line.contains(" is violated: "))
+                .hasSize(4);
+    }
+
+    @Test
+    void aValidSimEndsWithItsVerdict() {
+        List<String> lines = ordeal(0, "sim register --seeds 1..2 --time 1s");
+
+        assertThat(lines).hasSizeLessThanOrEqualTo(MAX_LINES).endsWith("VALID: 2 of 2 seeds");
+    }
+
+    @Test
+    @Tag("nightly")
     void aSearchSaysWhatItHasLeftOut(@TempDir Path folder) throws IOException {
         assumePrograms("python3");
         Requirements.whyNot().ifPresent(Assumptions::abort);
@@ -162,6 +184,7 @@ final class ShortOutputTest {
         List<String> lines = ordeal(1, "nightly " + suite + " --date 2027-01-02");
 
         assertThat(lines).hasSizeLessThanOrEqualTo(MAX_LINES);
+        assertThat(lines).filteredOn(line -> line.startsWith("new: ")).hasSize(1);
         assertThat(lines).filteredOn(line -> line.startsWith("NEW")).hasSize(1);
         assertThat(String.join("\n", lines))
                 .containsSubsequence("NEW", "stale read", "to repeat it: ", "known:", "report: ")
