@@ -72,7 +72,6 @@ nav:
       - All pages: docs/reference/README.md
       - Basics:
           - docs/reference/install.md
-          - docs/reference/how-it-works.md
           - examples/README.md
           - docs/reference/glossary.md
           - docs/reference/commands.md

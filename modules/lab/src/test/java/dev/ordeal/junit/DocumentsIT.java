@@ -109,13 +109,6 @@ final class DocumentsIT {
 
     @Execution(ExecutionMode.CONCURRENT)
     @Test
-    void yourOwnSystemIsRun() throws Exception {
-        needsPython();
-        carryOut("your-system.md");
-    }
-
-    @Execution(ExecutionMode.CONCURRENT)
-    @Test
     void nodesThatRanAlreadyRunAfterwards() throws Exception {
         needsPython();
         carryOut("reference/attach.md");
