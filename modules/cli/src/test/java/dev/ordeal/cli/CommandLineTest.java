@@ -45,7 +45,8 @@ final class CommandLineTest {
 
     /// All commands with their subcommands. An alias has the same help. The list of all commands depends on other jars.
     static Stream<String> commands() {
-        return commands(VerboseOption.showingLists(Main.commandLine()), "").filter(name -> !name.isEmpty());
+        return commands(VerboseOption.showingLists(Main.commandLine()), "")
+                .filter(name -> !name.isEmpty());
     }
 
     private static Stream<String> commands(CommandLine command, String name) {

@@ -4,6 +4,7 @@ import dev.ordeal.checker.Verdict;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 
 /// The exit codes of commands. Codes of verdicts begin at 0 and go up. Codes of failures begin at 255 and go down. So there is
 /// room for more of both.
@@ -40,6 +41,17 @@ public enum ExitCode {
             case Verdict.Violated ignored -> VIOLATED;
             case Verdict.Undecided ignored -> UNDECIDED;
         };
+    }
+
+    /// Returns the end of a list of counts, for the runs that ended with [#FAILED]; empty if there are none. It avoids the word
+    /// "failed", which readers take for a violation.
+    public static String formatAborted(long runs) {
+        return runs == 0
+                ? ""
+                : String.format(
+                        Locale.ROOT,
+                        ", %,d aborted by an error of Ordeal or its environment",
+                        runs);
     }
 
     /// The worst of several codes, for a command with several inputs; [#BAD_ARGUMENTS] if there is none.

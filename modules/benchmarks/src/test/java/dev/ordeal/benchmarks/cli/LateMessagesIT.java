@@ -67,7 +67,10 @@ final class LateMessagesIT {
     private int execute(String command, StringWriter out) {
         PrintWriter writer = new PrintWriter(out, true);
         String[] words = (command + " --results " + folder.resolve("results")).split(" ", -1);
-        return VerboseOption.showingLists(Main.commandLine()).setOut(writer).setErr(writer).execute(words);
+        return VerboseOption.showingLists(Main.commandLine())
+                .setOut(writer)
+                .setErr(writer)
+                .execute(words);
     }
 
     private Path latest(String file) {

@@ -35,7 +35,8 @@ final class BoardCampaignTest {
     void anUnknownRowIsRefusedBeforeTheNightBegins(@TempDir Path results) {
         assertThatThrownBy(() ->
                         campaign(Campaign.Kind.BOARD, "nosuch")
-                                .requireValid(VerboseOption.showingLists(Main.commandLine()), results))
+                                .requireValid(
+                                        VerboseOption.showingLists(Main.commandLine()), results))
                 .hasMessageContaining("there is no row");
     }
 }

@@ -9,6 +9,7 @@ import dev.ordeal.results.night.Sightings;
 import dev.ordeal.workloads.campaign.Shard;
 import dev.ordeal.workloads.execute.Cancellation;
 import dev.ordeal.workloads.session.EnvironmentFailures;
+import dev.ordeal.workloads.session.ExitCode;
 import dev.ordeal.workloads.session.Failure;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -236,12 +237,12 @@ final class NightRun {
         int skipped = counts.tested().skipped().size();
         out.printf(
                 Locale.ROOT,
-                "%s: %s, %,d violated, %,d undecided, %,d failed, %s%.0f s%n",
+                "%s: %s, %,d violated, %,d undecided%s, %s%.0f s%n",
                 counts.name(),
                 Plural.of(counts.runs(), "run"),
                 counts.violated(),
                 counts.undecided(),
-                counts.failed(),
+                ExitCode.formatAborted(counts.failed()),
                 skipped == 0 ? "" : skipped + " skipped, ",
                 counts.seconds());
     }

@@ -277,7 +277,7 @@ final class NightTriage {
                         .filter(done -> done.result() == ExitCode.FAILED || done.wasDisturbed())
                         .count();
         return "violated in %s of %s".formatted(violated, Plural.of(tries.size(), "repetition"))
-                + (failed == 0 ? "" : ", of which %s failed".formatted(failed))
+                + ExitCode.formatAborted(failed)
                 + (violated + failed == tries.size()
                         ? ""
                         : ", so it depends on more than the plan");

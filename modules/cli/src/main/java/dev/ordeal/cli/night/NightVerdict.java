@@ -107,7 +107,7 @@ record NightVerdict(
             return Optional.of(
                     String.format(
                             Locale.ROOT,
-                            "%,d of %,d runs failed, because their environment is broken",
+                            "%,d of %,d runs were aborted, because their environment is broken",
                             campaign.failed(),
                             campaign.runs()));
         }

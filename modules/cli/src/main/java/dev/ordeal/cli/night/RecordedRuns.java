@@ -378,10 +378,10 @@ final class RecordedRuns {
                 .forEach(bug -> repetitions.note(bug, false));
         if (inARow == Search.MAX_FAILURES) {
             turn.warn(
-                    "%s failed %s times in a row and was left out: %s",
+                    "%s was aborted by an error %s times in a row, and was left out: %s",
                     command(combination), inARow, failed.why);
         } else {
-            out.printf("a run failed: %s%n", failed.why);
+            out.printf("a run was aborted by an error: %s%n", failed.why);
         }
     }
 

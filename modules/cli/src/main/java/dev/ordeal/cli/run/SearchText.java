@@ -62,14 +62,14 @@ final class SearchText {
     }
 
     private static String describeTries(SearchSummary summary) {
-        return "Tries: %s in %s: %s valid, %s violated, %s undecided, %s failed (a try is one simulated run)"
+        return "Tries: %s in %s: %s valid, %s violated, %s undecided%s (a try is one simulated run)"
                 .formatted(
                         summary.tries(),
                         virtualTime(summary.virtualNanos()),
                         summary.count(ExitCode.VALID),
                         summary.count(ExitCode.VIOLATED),
                         summary.count(ExitCode.UNDECIDED),
-                        summary.count(ExitCode.FAILED));
+                        ExitCode.formatAborted(summary.count(ExitCode.FAILED)));
     }
 
     private static List<String> listDoubts(SearchSummary summary) {

@@ -210,7 +210,7 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
                         .conclusion(NEEDED)
                         .exitCode();
         String sum =
-                Stream.of(ExitCode.VALID, ExitCode.VIOLATED, ExitCode.UNDECIDED, ExitCode.FAILED)
+                Stream.of(ExitCode.VALID, ExitCode.VIOLATED, ExitCode.UNDECIDED)
                         .map(code ->
                                 String.format(
                                         Locale.ROOT,
@@ -218,10 +218,12 @@ record SeveralResults(long seeds, List<Run> runs, @Nullable Rest rest, List<Stri
                                         counts.getOrDefault(code, 0),
                                         label(code)))
                         .collect(Collectors.joining(", "));
+        String aborted = ExitCode.formatAborted(counts.getOrDefault(ExitCode.FAILED, 0));
         String end = missing.isEmpty() ? "" : "; " + missing;
         return new Total(
                 worst,
-                String.format(Locale.ROOT, "%s: %s, %,d not run%s", worst, sum, notRun, end),
+                String.format(
+                        Locale.ROOT, "%s: %s%s, %,d not run%s", worst, sum, aborted, notRun, end),
                 reasons,
                 worst == ExitCode.VALID ? listBounds(runs, tested) : List.of());
     }

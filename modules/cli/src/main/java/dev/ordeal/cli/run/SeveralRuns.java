@@ -206,7 +206,10 @@ final class SeveralRuns implements Search.Listener<Run> {
         } else if (code == ExitCode.VIOLATED && !keepGoing) {
             rest = new Rest(code, "a run is violated, and --keep-going is not set");
         } else if (failuresInARow == Search.MAX_FAILURES) {
-            rest = new Rest(code, "the last %s runs failed".formatted(failuresInARow));
+            rest =
+                    new Rest(
+                            code,
+                            "the last %s runs were aborted by errors".formatted(failuresInARow));
         }
         return rest == null;
     }

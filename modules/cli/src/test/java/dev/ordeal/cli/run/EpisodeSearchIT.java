@@ -33,7 +33,7 @@ final class EpisodeSearchIT {
     @Test
     void aLateAnswerOfAnOutsideServiceTakesEffect() throws IOException {
         assertThat(exploreLists(2, "none", "--faults outside:late --tries 2"))
-                .contains("Fault experiments: 1 of 1 done");
+                .contains("Planned fault scenarios: 1 of 1 done");
     }
 
     @Test
@@ -42,7 +42,7 @@ final class EpisodeSearchIT {
                 .contains(
                         "did not recover from kill one:store",
                         "worker no longer gets to \"call POST /send\"")
-                .contains("note on try 1", "note on try 4", "Fault experiments: 2 of 6 done");
+                .contains("note on try 1", "note on try 4", "Planned fault scenarios: 2 of 6 done");
     }
 
     @Test
@@ -127,7 +127,7 @@ final class EpisodeSearchIT {
 
     @Test
     void aFencedLeasePassesOnceItHasBeenOutlasted() throws IOException {
-        assertThat(exploreTickets(0, "fenced")).contains("Fault experiments: 5 of 5 done");
+        assertThat(exploreTickets(0, "fenced")).contains("Planned fault scenarios: 5 of 5 done");
     }
 
     private String exploreTickets(int exitCode, String mode) throws IOException {

@@ -72,8 +72,7 @@ final class SeveralRunsTest {
                         line -> assertThat(line).matches(" *7  valid .*"),
                         line -> assertThat(line).matches(" *8  valid .*"),
                         line -> assertThat(line).matches(" *9  valid .*"));
-        assertThat(last())
-                .isEqualTo("VALID: 3 valid, 0 violated, 0 undecided, 0 failed, 0 not run");
+        assertThat(last()).isEqualTo("VALID: 3 valid, 0 violated, 0 undecided, 0 not run");
         try (Stream<Path> runs = Files.list(results.resolve("runs"))) {
             assertThat(runs).hasSize(3).allMatch(run -> Files.exists(run.resolve("report.html")));
         }
@@ -158,8 +157,7 @@ final class SeveralRunsTest {
         assertThat(ordeal(STALE)).as(out + "\n" + err).isOne();
         assertThat(out.toString())
                 .contains("3 not run: a run is violated, and --keep-going is not set");
-        assertThat(last())
-                .isEqualTo("VIOLATED: 0 valid, 1 violated, 0 undecided, 0 failed, 3 not run");
+        assertThat(last()).isEqualTo("VIOLATED: 0 valid, 1 violated, 0 undecided, 3 not run");
         String repeat = line("ordeal run .* --seed 8");
         assertThat(repeat).doesNotContain("--seeds");
 
@@ -186,8 +184,7 @@ final class SeveralRunsTest {
         assertThat(ordeal(MANY_FAULTS + " --seeds 3..5")).as(out.toString()).isZero();
         assertThat(table()).hasSize(3).allMatch(line -> line.contains(" 0"));
         assertThat(line("all 3 .*")).contains("clock 2, kill 6, partition 1, pause 1");
-        assertThat(last())
-                .isEqualTo("VALID: 3 valid, 0 violated, 0 undecided, 0 failed, 0 not run");
+        assertThat(last()).isEqualTo("VALID: 3 valid, 0 violated, 0 undecided, 0 not run");
         // The record of each run keeps its verdict.
         ordeal("check " + results.resolve("latest"));
         assertThat(last()).startsWith("VALID");
@@ -197,7 +194,7 @@ final class SeveralRunsTest {
     void aSearchWithoutAKindOfFaultIsUndecided() {
         String missing =
                 "faults that never took effect while clients were active: clock, partition, pause";
-        String end = "UNDECIDED: 2 valid, 0 violated, 0 undecided, 0 failed, 0 not run; " + missing;
+        String end = "UNDECIDED: 2 valid, 0 violated, 0 undecided, 0 not run; " + missing;
         assertThat(ordeal(MANY_FAULTS + " --seeds 5..6")).isEqualTo(2);
         assertThat(line("all 2 .*")).contains("pause 0", missing);
         assertThat(last()).isEqualTo(end);
@@ -260,7 +257,7 @@ final class SeveralRunsTest {
                         "{\"notRun\":2,\"whyNotRun\":\"the process cluster cannot inject network reorder");
         assertThat(ordeal("merge")).isEqualTo(255);
         assertThat(out.toString())
-                .contains(why, "FAILED: 0 valid, 0 violated, 0 undecided, 0 failed, 2 not run")
+                .contains(why, "FAILED: 0 valid, 0 violated, 0 undecided, 2 not run")
                 .contains("FAILED: shard 2 of 2 is missing");
     }
 

@@ -34,7 +34,8 @@ final class JavaTestCampaignsTest {
     private static final String CLASS = Users.class.getName();
     private static final String NAME = "mine/JavaTestCampaignsTest$Users#";
 
-    private final TestCampaigns tests = new TestCampaigns(VerboseOption.showingLists(Main.commandLine()));
+    private final TestCampaigns tests =
+            new TestCampaigns(VerboseOption.showingLists(Main.commandLine()));
 
     @TempDir private Path folder;
 

@@ -109,7 +109,11 @@ final class StoredPagesIT {
         PrintWriter writer = new PrintWriter(output, true);
         String[] command =
                 Stream.concat(Stream.of("check"), Stream.of(arguments)).toArray(String[]::new);
-        int exitCode = VerboseOption.showingLists(Main.commandLine()).setOut(writer).setErr(writer).execute(command);
+        int exitCode =
+                VerboseOption.showingLists(Main.commandLine())
+                        .setOut(writer)
+                        .setErr(writer)
+                        .execute(command);
         assertThat(exitCode).as(output.toString()).isEqualTo(1);
     }
 

@@ -43,7 +43,11 @@ final class ExploreIT {
                 Stream.of((command + " --results DIR/results").split("(?<!\\\\) ", -1))
                         .map(word -> word.replace("\\ ", " ").replace("DIR", directory.toString()))
                         .toArray(String[]::new);
-        assertThat(VerboseOption.showingLists(Main.commandLine()).setOut(writer).setErr(writer).execute(words))
+        assertThat(
+                        VerboseOption.showingLists(Main.commandLine())
+                                .setOut(writer)
+                                .setErr(writer)
+                                .execute(words))
                 .as("%s", out)
                 .isEqualTo(exitCode);
     }

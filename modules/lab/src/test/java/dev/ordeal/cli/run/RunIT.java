@@ -313,7 +313,7 @@ final class RunIT {
         assertThat(tool.exitValue()).as(said).isEqualTo(2);
         assertThat(said)
                 .contains("8 not run: interrupted")
-                .contains("UNDECIDED: 0 valid, 0 violated, 1 undecided, 0 failed, 8 not run");
+                .contains("UNDECIDED: 0 valid, 0 violated, 1 undecided, 8 not run");
     }
 
     @Test

@@ -96,7 +96,10 @@ final class SparkIT {
     void carriesOutRunsOnRealNodes() throws IOException {
         String runs =
                 "run ids --nodes 3 --time 10s --rate 20 --clients 30 --timeout 20s --seeds 1..2 --master local-cluster[2,1,1024] --results ";
-        assertThat(VerboseOption.showingLists(Main.commandLine()).execute((runs + results).split(" "))).isZero();
+        assertThat(
+                        VerboseOption.showingLists(Main.commandLine())
+                                .execute((runs + results).split(" ")))
+                .isZero();
         try (Stream<Path> records = Files.list(results.resolve("runs"))) {
             assertThat(records).hasSize(2);
         }
@@ -105,7 +108,10 @@ final class SparkIT {
     /// The rows of the table for all histories in a folder, without the time that they took.
     private JsonNode judged(Path histories, String options) throws IOException {
         String check = "check " + histories + " --model register --shard 1/1 --results " + results;
-        assertThat(VerboseOption.showingLists(Main.commandLine()).execute((check + options).split(" "))).isEqualTo(1);
+        assertThat(
+                        VerboseOption.showingLists(Main.commandLine())
+                                .execute((check + options).split(" ")))
+                .isEqualTo(1);
         JsonNode rows = ShardFile.read(results.resolve("shards/check-1-of-1.json")).results();
         rows.forEach(row -> ((ObjectNode) row).remove("millis"));
         return rows;
@@ -119,7 +125,8 @@ final class SparkIT {
             String command =
                     "explore register --system %s --rate 20 --time 2s --seed 1 --tries 10 --results %s %s"
                             .formatted(system, results, master);
-            assertThat(VerboseOption.showingLists(Main.commandLine()).execute(command.split(" "))).isZero();
+            assertThat(VerboseOption.showingLists(Main.commandLine()).execute(command.split(" ")))
+                    .isZero();
             journals.add(
                     Files.readString(
                             Folders.list(results.resolve("searches"))

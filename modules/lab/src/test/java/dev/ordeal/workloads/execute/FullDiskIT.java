@@ -95,9 +95,10 @@ final class FullDiskIT {
                         "incident at ",
                         "trying again in 5 s",
                         "unrecorded: 2 runs",
-                        "recorded: 4 runs, 0 violated, 0 undecided, 0 failed",
+                        "recorded: 4 runs, 0 violated, 0 undecided, ",
                         "summary: ",
                         "incident at ")
+                .containsPattern("recorded: 4 runs, 0 violated, 0 undecided, \\d+ s\n")
                 .doesNotContain("Exception")
                 .endsWith("exit code 0");
     }

@@ -154,7 +154,7 @@ public final class NightSummary {
 
     private void campaigns() {
         lines.add(
-                "\n| campaign | runs | repeated from earlier nights | valid | violated | undecided | failed | time |");
+                "\n| campaign | runs | repeated from earlier nights | valid | violated | undecided | aborted by errors | time |");
         lines.add("|---|---:|---:|---:|---:|---:|---:|---:|");
         for (Campaign campaign : night.campaigns()) {
             row(

@@ -17,7 +17,7 @@ function listing(top, files) {
     valid: ["✓", "no violation"], new: ["✕", "new or returned bug"], failing: ["●", "job failed without a new bug"], known: ["○", "known bug"], undecided: ["?", "undecided"], failed: ["!", "failed to run"],
     unfinished: ["…", "unfinished"],
   };
-  const verdicts = (countOf) => ["valid", "violated", "undecided", "failed"].filter(countOf).map((verdict) => count(countOf(verdict)) + " " + verdict).join(", ");
+  const verdicts = (countOf) => ["valid", "violated", "undecided", "failed"].filter(countOf).map((verdict) => count(countOf(verdict)) + " " + (verdict === "failed" ? "aborted" : verdict)).join(", ");
   /** `outcome` is a NightOutcome; see NightOutcome.java. */
   function banner(night, outcome, name) {
     const runs = sum(night, "runs");

@@ -75,7 +75,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
         timeLeft(bounds)
                 .ifPresent(time ->
                         lines.add(
-                                "To finish the pending experiments: %s  --budget %s  more"
+                                "To finish what is planned: %s  --budget %s  more"
                                         .formatted(
                                                 account.unlisted().isEmpty() ? "about" : "at least",
                                                 time)));
@@ -150,7 +150,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                 .toList();
     }
 
-    /// `12 of 40 races, 31 of 164 fault experiments; about 5m to go`; empty if the search has no experiments.
+    /// `12 of 40 races, 31 of 164 planned fault scenarios; about 5m to go`; empty if the search has no experiments.
     static String progress(SearchBounds bounds) {
         List<String> parts = new ArrayList<>();
         for (Kind kind : KINDS) {
@@ -176,7 +176,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
             case RACE -> "Races";
             case RETRY -> "Retries";
             case COMPARED_FAULT -> "Faults within requests";
-            case FAULT -> "Fault experiments";
+            case FAULT -> "Planned fault scenarios";
             case FURTHER_FAULT -> "Further faults";
         };
     }
@@ -220,7 +220,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                                 isUnlisted ? "; the search is still listing more" : ""));
     }
 
-    /// `Fault experiments that are left: 6 at any time, 12 during an election`; empty if none of its experiments is pending.
+    /// `Fault scenarios that are left: 6 at any time, 12 during an election`; empty if none of its experiments is pending.
     private static Optional<String> describePending(Account account) {
         Map<String, Integer> counts = new LinkedHashMap<>();
         account.of(Kind.FAULT).stream()
@@ -229,7 +229,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
         return counts.entrySet().stream()
                 .map(count -> count.getValue() + " " + describeMoment(count.getKey()))
                 .reduce((earlier, later) -> earlier + ", " + later)
-                .map("Fault experiments that are left: "::concat);
+                .map("Fault scenarios that are left: "::concat);
     }
 
     /// Says when the faults of an experiment with this subject strike.

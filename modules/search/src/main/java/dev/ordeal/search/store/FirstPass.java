@@ -165,7 +165,7 @@ final class FirstPass {
     private boolean hasTimeFor(PassTask task) {
         boolean hasTime = plans.hasTimeFor(List.of(task));
         if (!hasTime) {
-            list.remark(Account.Topic.LEFT_OUT, "the fault experiments that need a longer --time");
+            list.remark(Account.Topic.LEFT_OUT, "the fault scenarios that need a longer --time");
         }
         return hasTime;
     }

@@ -298,6 +298,6 @@ final class FirstPassTest {
                 .isNotEmpty()
                 .allMatch(plan -> plan.spec().time().equals(spec.time()));
         assertThat(search.account().remarksOn(Account.Topic.LEFT_OUT))
-                .containsExactly("the fault experiments that need a longer --time");
+                .containsExactly("the fault scenarios that need a longer --time");
     }
 }
