@@ -18,10 +18,6 @@ public record Padding(int bytes) {
     public static final int MIN_BYTES = 32;
     public static final int MAX_BYTES = 16_000_000;
 
-    /// The workloads whose values are texts without a meaning.
-    public static final List<String> WORKLOADS =
-            List.of("register", "append", "set", "queue", "watch", "list-append", "rw-register");
-
     private static final String MARK = "_xpad";
     private static final Pattern PADDING = Pattern.compile(MARK + "(?:[0-9][a-z]?)*+");
     private static final int MAX_QUOTED = 20;

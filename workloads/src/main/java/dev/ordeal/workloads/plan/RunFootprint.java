@@ -73,12 +73,12 @@ public record RunFootprint(
     }
 
     private Bytes ofWorkload() {
-        return switch (spec.workload().name()) {
-            case "register", "counter" -> REGISTER;
-            case "kv", "queue", "lock", "ids", "bank" -> OTHER_SINGLE_VALUE;
-            case "append", "set", "watch", "sus" -> COLLECTION;
-            case "list-append", "rw-register" -> TRANSACTION;
-            default -> UNKNOWN_WORKLOAD;
+        return switch (spec.workload().dataShape()) {
+            case REGISTER -> REGISTER;
+            case OTHER_SINGLE_VALUE -> OTHER_SINGLE_VALUE;
+            case COLLECTION -> COLLECTION;
+            case TRANSACTIONS_ON_REGISTERS, TRANSACTIONS_ON_LISTS -> TRANSACTION;
+            case UNKNOWN -> UNKNOWN_WORKLOAD;
         };
     }
 

@@ -20,8 +20,14 @@ public record Append() implements OwnWorkload {
         return new Traits(
                 "append",
                 "lists: append unique elements, and read; at the end every list is read",
+                DataShape.COLLECTION,
                 checks,
                 List.of(60, 20, 85));
+    }
+
+    @Override
+    public boolean hasOpaqueValues() {
+        return true;
     }
 
     @Override

@@ -25,6 +25,7 @@ public record Bank() implements ReadEverywhere {
         return new Traits(
                 "bank",
                 "banks: transfer money between accounts, and read all balances; the total never changes",
+                DataShape.OTHER_SINGLE_VALUE,
                 checks);
     }
 

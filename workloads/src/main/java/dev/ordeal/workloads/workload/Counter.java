@@ -11,7 +11,12 @@ public record Counter() implements ReadEverywhere {
     @Override
     public Traits traits() {
         List<String> checks = List.of("linearizable counter", "progress");
-        return new Traits("counter", "counters: increment and read", checks, List.of(70, 40, 90));
+        return new Traits(
+                "counter",
+                "counters: increment and read",
+                DataShape.REGISTER,
+                checks,
+                List.of(70, 40, 90));
     }
 
     /// An unknown increment explains a duplicate. A lost one shows on a key of any age.

@@ -14,7 +14,11 @@ public record Ids() implements OwnWorkload {
     @Override
     public Traits traits() {
         List<String> checks = List.of("linearizable unique-ids", "progress");
-        return new Traits("ids", "unique ids: no id may be given twice", checks);
+        return new Traits(
+                "ids",
+                "unique ids: no id may be given twice",
+                DataShape.OTHER_SINGLE_VALUE,
+                checks);
     }
 
     @Override

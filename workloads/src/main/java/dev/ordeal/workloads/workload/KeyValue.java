@@ -25,6 +25,7 @@ public record KeyValue() implements OwnWorkload {
         return new Traits(
                 "kv",
                 "a key-value store: read, write, compare-and-set, delete, increment and append",
+                DataShape.OTHER_SINGLE_VALUE,
                 checks);
     }
 

@@ -27,6 +27,7 @@ public record Lock() implements OwnWorkload {
         return new Traits(
                 "lock",
                 "locks: acquire and release by the same client; some clients hold a lock longer than a lease",
+                DataShape.OTHER_SINGLE_VALUE,
                 checks);
     }
 

@@ -12,9 +12,14 @@ interface OwnWorkload extends Workload, Mistakes.Named {
     ///
     /// @param changes how many percent of the load are [changes][#change] and not reads: usually, with more reads, and with more
     /// changes; empty: all, unless the workload draws its operations itself
-    record Traits(String name, String description, List<String> checks, List<Integer> changes) {
-        Traits(String name, String description, List<String> checks) {
-            this(name, description, checks, List.of());
+    record Traits(
+            String name,
+            String description,
+            DataShape dataShape,
+            List<String> checks,
+            List<Integer> changes) {
+        Traits(String name, String description, DataShape dataShape, List<String> checks) {
+            this(name, description, dataShape, checks, List.of());
         }
     }
 
@@ -42,6 +47,11 @@ interface OwnWorkload extends Workload, Mistakes.Named {
     @Override
     default String description() {
         return traits().description;
+    }
+
+    @Override
+    default DataShape dataShape() {
+        return traits().dataShape;
     }
 
     @Override

@@ -22,8 +22,14 @@ public record QueueWorkload() implements ReadEverywhere {
         return new Traits(
                 "queue",
                 "queues: enqueue unique elements, and dequeue; at the end the queues are emptied through every node",
+                DataShape.OTHER_SINGLE_VALUE,
                 checks,
                 List.of(70, 50, 90));
+    }
+
+    @Override
+    public boolean hasOpaqueValues() {
+        return true;
     }
 
     /// One unknown dequeue explains any lost element.

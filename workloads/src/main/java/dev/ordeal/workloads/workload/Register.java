@@ -19,7 +19,13 @@ public record Register() implements OwnWorkload {
         return new Traits(
                 "register",
                 "independent registers: read, write and compare-and-set of unique values",
+                DataShape.REGISTER,
                 checks);
+    }
+
+    @Override
+    public boolean hasOpaqueValues() {
+        return true;
     }
 
     @Override

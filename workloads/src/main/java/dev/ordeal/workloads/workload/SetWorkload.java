@@ -15,8 +15,14 @@ public record SetWorkload() implements ReadEverywhere {
         return new Traits(
                 "set",
                 "sets: add unique elements, and read; at the end every set is read from every node",
+                DataShape.COLLECTION,
                 checks,
                 List.of(80, 50, 95));
+    }
+
+    @Override
+    public boolean hasOpaqueValues() {
+        return true;
     }
 
     @Override

@@ -28,6 +28,7 @@ public record Sus() implements OwnWorkload {
         return new Traits(
                 "sus",
                 "rounds: several clients declare a list, one of the lists is decided, and all clients read it",
+                DataShape.COLLECTION,
                 checks);
     }
 

@@ -48,6 +48,18 @@ record Transactions(String name, String description, String writes)
     }
 
     @Override
+    public DataShape dataShape() {
+        return writes.equals(Step.WRITE)
+                ? DataShape.TRANSACTIONS_ON_REGISTERS
+                : DataShape.TRANSACTIONS_ON_LISTS;
+    }
+
+    @Override
+    public boolean hasOpaqueValues() {
+        return true;
+    }
+
+    @Override
     public List<String> checks() {
         return checks("serializable");
     }

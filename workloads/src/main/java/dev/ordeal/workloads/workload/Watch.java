@@ -14,8 +14,14 @@ public record Watch() implements ReadEverywhere {
         return new Traits(
                 "watch",
                 "watches: every write is delivered once, in order",
+                DataShape.COLLECTION,
                 checks,
                 List.of(90, 60, 95));
+    }
+
+    @Override
+    public boolean hasOpaqueValues() {
+        return true;
     }
 
     @Override

@@ -77,6 +77,15 @@ public interface Workload {
         return 0;
     }
 
+    default DataShape dataShape() {
+        return DataShape.UNKNOWN;
+    }
+
+    /// Whether the written values are texts without a meaning, so that a run may [pad][dev.ordeal.nemesis.client.Padding] them.
+    default boolean hasOpaqueValues() {
+        return false;
+    }
+
     /// The operation that reads a key; empty if there is none. It is used by clients that only read, for the final reads, and to
     /// test whether the healed cluster answers.
     default Optional<Operation> read(String key) {

@@ -3,9 +3,11 @@ package dev.ordeal.cli.run;
 import dev.ordeal.cli.terminal.WrongArgument;
 import dev.ordeal.nemesis.client.Padding;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.workload.Workload;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Reads the option `--value-size`.
 final class ValueSize {
@@ -30,9 +32,12 @@ final class ValueSize {
                 "--value-size must be from 32 bytes to 16MB, such as 200 or 4KB; not \"%s\"",
                 typed);
         WrongArgument.when(
-                !Padding.WORKLOADS.contains(spec.workload().name()),
+                !spec.workload().hasOpaqueValues(),
                 "--value-size is for the workloads %s, and not for %s",
-                String.join(", ", Padding.WORKLOADS),
+                Workload.all().stream()
+                        .filter(Workload::hasOpaqueValues)
+                        .map(Workload::name)
+                        .collect(Collectors.joining(", ")),
                 spec.workload().name());
         WrongArgument.when(
                 spec.nodesRecordElections(),

@@ -1,6 +1,5 @@
 package dev.ordeal.search.store;
 
-import dev.ordeal.nemesis.client.Padding;
 import dev.ordeal.nemesis.system.NodeEvidence;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.coverage.Candidate;
@@ -31,10 +30,6 @@ final class StateSizes {
 
     /// The bytes that all operations of a try may carry together.
     private static final long MAX_BYTES_OF_TRY = 16_000_000;
-
-    /// A read of these workloads returns one value. In the others it returns all that a key has got.
-    private static final List<String> OF_SINGLE_VALUES =
-            List.of("register", "queue", "rw-register");
 
     /// @param valueBytes 0: short values
     /// @param keys 0: a few
@@ -67,7 +62,7 @@ final class StateSizes {
         this.space = space;
         this.swarm = swarm;
         this.takesPadding =
-                Padding.WORKLOADS.contains(space.base().workload().name())
+                space.base().workload().hasOpaqueValues()
                         && !(space.system() instanceof NodeEvidence);
     }
 
@@ -84,7 +79,7 @@ final class StateSizes {
                 ? !space.fixed().contains(Space.Part.KEYS)
                 : takesPadding
                         && (trial.valueBytes <= 100
-                                || OF_SINGLE_VALUES.contains(space.base().workload().name()));
+                                || space.base().workload().dataShape().hasBoundedReads());
     }
 
     /// A trial of keys writes most of them, at a rate that heavy systems still follow.
