@@ -155,7 +155,7 @@ final class Chaos implements AutoCloseable {
     private void runFaults(LiveCluster cluster, EventLoop loop) {
         FaultChoice chosen = Objects.requireNonNull(choice);
         String name = "nodes-of-test-" + SYSTEMS.incrementAndGet();
-        ClusterKind kind = system instanceof Attached ? ClusterKind.ATTACH : ClusterKind.JVM;
+        ClusterKind kind = system instanceof Attached ? ClusterKind.ATTACH : ClusterKind.ONE_JVM;
         Instances.add(name, () -> system);
         try {
             SystemSpec spec = new SystemSpec(name, kind, cluster.nodes().size());

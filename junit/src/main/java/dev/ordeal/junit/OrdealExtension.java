@@ -276,7 +276,7 @@ final class OrdealExtension implements TestTemplateInvocationContextProvider {
                 requireAnythingThrown(reply.thrown());
             }
             Path page = ordeal.folder().resolve("report.html");
-            ClusterKind cluster = repeatable == null ? ClusterKind.ATTACH : ClusterKind.JVM;
+            ClusterKind cluster = repeatable == null ? ClusterKind.ATTACH : ClusterKind.ONE_JVM;
             JudgedRun judged =
                     new RecordedCalls(Histories.readWritten(file), ordeal.checks, reply)
                             .judge(cluster, page);

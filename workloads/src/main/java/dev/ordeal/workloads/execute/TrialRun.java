@@ -111,7 +111,7 @@ public final class TrialRun {
     private static Trial.Report inVirtualTime(
             Scenario plan, ClusterSpec spec, Path nodes, Path history, Cancellation cancellation)
             throws IOException {
-        if (plan.spec().cluster() != ClusterKind.JVM) {
+        if (plan.spec().cluster() != ClusterKind.ONE_JVM) {
             LinuxCluster.requireMachine();
         }
         List<String> options =

@@ -57,7 +57,7 @@ final class VirtualRecording {
     }
 
     JudgedRun run() {
-        if (session.plan().spec().cluster() != ClusterKind.JVM) {
+        if (session.plan().spec().cluster() != ClusterKind.ONE_JVM) {
             LinuxCluster.requireMachine(); // Before there is a record: no seed is to blame.
         }
         session.writeFacts(0);

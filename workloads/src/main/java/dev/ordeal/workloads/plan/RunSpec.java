@@ -37,6 +37,7 @@ import dev.ordeal.workloads.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -67,12 +68,12 @@ public record RunSpec(
         /// Hosts that `ssh` reaches. Which ones is no part of a plan.
         SSH,
         /// Java programs in one JVM, in virtual time.
-        JVM,
+        ONE_JVM,
         /// Programs of any kind, each on a simulated machine, in virtual time.
         VIRTUAL,
         /// Nodes that are already running. The description of their system contains the commands that inject faults.
         ATTACH,
-        /// As [#VIRTUAL], with the addresses of [#JVM].
+        /// As [#VIRTUAL], with the addresses of [#ONE_JVM].
         JVMS;
 
         /// The manual's word for [#VIRTUAL].
@@ -87,7 +88,7 @@ public record RunSpec(
 
         /// Whether real programs run in virtual time. The tool's clients then run there, too, in a JVM of their own.
         public boolean isVirtual() {
-            return this == JVM || this == JVMS || this == VIRTUAL;
+            return this == ONE_JVM || this == JVMS || this == VIRTUAL;
         }
 
         /// Whether restarts, elections and answers take as long as the machine needs for them.
@@ -123,9 +124,10 @@ public record RunSpec(
             return Reach.computeStallLimit(healing().toNanos()) + Duration.ofSeconds(10).toNanos();
         }
 
+        /// Its name in plans and records.
         @Override
         public String toString() {
-            return name().toLowerCase(java.util.Locale.ROOT);
+            return this == ONE_JVM ? "jvm" : name().toLowerCase(Locale.ROOT);
         }
     }
 

@@ -67,7 +67,7 @@ public final class LiveClusters {
                                     .orElseGet(() -> DockerCluster.create(spec, loop))
                             : DockerCluster.create(spec, loop);
             case SSH -> SshCluster.create(spec, loop);
-            case JVM -> JvmCluster.create(spec, loop);
+            case ONE_JVM -> JvmCluster.create(spec, loop);
             case VIRTUAL ->
                     LinuxCluster.create(spec, loop, LinuxCluster.Addresses.fitting(spec.system()));
             case JVMS -> LinuxCluster.create(spec, loop, LinuxCluster.Addresses.LOOPBACK);
@@ -80,7 +80,7 @@ public final class LiveClusters {
         UserCache.markInUse();
         List<String> options =
                 new ArrayList<>(
-                        kind == ClusterKind.JVM
+                        kind == ClusterKind.ONE_JVM
                                 ? JvmCluster.options(spec)
                                 : LinuxCluster.options(spec));
         if (spec.system() instanceof JavaTest test) {

@@ -168,9 +168,9 @@ public final class ReplayCommand extends OrdealCommand {
         }
         String onCluster = cluster == null ? "" : " --cluster " + cluster;
         if (debug != null && kind.isVirtual()) {
-            kind = ClusterKind.JVM;
+            kind = ClusterKind.ONE_JVM;
             onCluster = " --cluster " + Clusters.ONE_JVM;
-            if (recorded.spec().cluster() != ClusterKind.JVM) {
+            if (recorded.spec().cluster() != ClusterKind.ONE_JVM) {
                 record.messages().println(ANOTHER_RUN);
             }
         }
@@ -181,7 +181,7 @@ public final class ReplayCommand extends OrdealCommand {
         SessionOptions options = SessionOptions.DEFAULT.adapting(this::repeatable);
         if (debug != null) {
             WrongArgument.when(
-                    kind != ClusterKind.JVM,
+                    kind != ClusterKind.ONE_JVM,
                     "--debug is for Java programs in simulation: add --cluster one-jvm"
                             + " (docs/reference/debugging.md has other programs)");
             WrongArgument.when(debug < 1 || debug > 65_535, "--debug must be a port, such as 5005");

@@ -25,7 +25,9 @@ public final class Clusters extends Choices {
     private static Stream<String> names(ClusterKind... kinds) {
         return Stream.of(kinds)
                 .flatMap(kind ->
-                        kind == ClusterKind.JVM ? Stream.of(ONE_JVM, JVM) : Stream.of(kind.word()));
+                        kind == ClusterKind.ONE_JVM
+                                ? Stream.of(ONE_JVM, JVM)
+                                : Stream.of(kind.word()));
     }
 
     /// The kind that a word means on this machine. For `jvm`, nodes are real processes where they can be: one JVM only imitates them.
@@ -34,10 +36,10 @@ public final class Clusters extends Choices {
             new Choices(() -> names(possible).toList()).require("cluster", typed);
         }
         if (typed.equals(ONE_JVM)) {
-            return ClusterKind.JVM;
+            return ClusterKind.ONE_JVM;
         }
         ClusterKind kind = ClusterKind.named(typed).orElseThrow();
-        boolean asProcesses = kind == ClusterKind.JVM && LinuxCluster.whyNot().isEmpty();
+        boolean asProcesses = kind == ClusterKind.ONE_JVM && LinuxCluster.whyNot().isEmpty();
         return asProcesses ? ClusterKind.JVMS : kind;
     }
 }

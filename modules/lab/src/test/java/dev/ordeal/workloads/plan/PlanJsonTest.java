@@ -218,7 +218,7 @@ final class PlanJsonTest {
                 .isEqualTo(DiskKind.STRICT);
         assertThat(PlanJson.read(older).withRules(RunRules.DEFAULT))
                 .isEqualTo(strict.withDisk(DiskKind.LENIENT));
-        assertThat(strict.on(RunSpec.ClusterKind.JVM).disk()).isEqualTo(DiskKind.LENIENT);
+        assertThat(strict.on(RunSpec.ClusterKind.ONE_JVM).disk()).isEqualTo(DiskKind.LENIENT);
     }
 
     @Test

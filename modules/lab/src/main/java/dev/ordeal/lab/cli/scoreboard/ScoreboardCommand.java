@@ -340,7 +340,7 @@ public final class ScoreboardCommand implements Callable<Integer>, BugSearch.Com
             case NETNS -> new ClusterHunt(ClusterKind.NETNS, results, ignored);
             case DOCKER -> new ClusterHunt(ClusterKind.DOCKER, results, ignored);
             case SSH -> new ClusterHunt(ClusterKind.SSH, results, ignored);
-            case JVM -> new ClusterHunt(ClusterKind.JVM, results, ignored);
+            case ONE_JVM -> new ClusterHunt(ClusterKind.ONE_JVM, results, ignored);
             case JVMS -> new ClusterHunt(ClusterKind.JVMS, results, ignored);
             case VIRTUAL -> new ClusterHunt(ClusterKind.VIRTUAL, results, ignored);
             case ATTACH ->
