@@ -235,7 +235,7 @@ public final class RunCommand extends OrdealCommand {
             paramLabel = "N",
             defaultValue = "" + RunDefaults.RATE,
             description =
-                    "Operations started per second, across all clients. Default: ${DEFAULT-VALUE}; on real nodes, as much of that as they sustain. A rate that you set is never lowered.")
+                    "Operations started per second, across all clients. Default: ${DEFAULT-VALUE}; on real nodes, as much of that as they sustain. A rate that you set is not adapted.")
     private double rate;
 
     @Option(
