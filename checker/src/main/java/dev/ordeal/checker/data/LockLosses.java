@@ -3,7 +3,10 @@ package dev.ordeal.checker.data;
 import dev.ordeal.checker.events.FaultPeriods;
 import dev.ordeal.checker.events.FaultPeriods.Period;
 import dev.ordeal.checker.history.History;
+import dev.ordeal.checker.history.NemesisCodec;
+import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import dev.ordeal.checker.history.NemesisEvent.Own;
 import dev.ordeal.checker.history.NemesisEvent.PhaseEntered;
 import dev.ordeal.checker.history.Outcome;
 import dev.ordeal.checker.history.StrikeEffect;
@@ -44,8 +47,8 @@ final class LockLosses {
     /// Whether the history is that of a run, which has recorded all faults and their ends.
     private final boolean isRun;
 
-    /// The events of another tool's nemesis.
-    private final List<Foreign> foreignEvents;
+    /// The events of another tool's nemesis. One of them may happen to have the name of an [Own] event.
+    private final List<NemesisEvent> foreignEvents;
 
     /// The calls without an answer, by the times at which they ended. One that began later and ended earlier than another is left out.
     private final NavigableMap<Long, Integer> unanswered = new TreeMap<>();
@@ -56,7 +59,12 @@ final class LockLosses {
         this.history = history;
         this.faults = new FaultPeriods(history);
         this.isRun = history.nemesis(PhaseEntered.class).findAny().isPresent();
-        this.foreignEvents = isRun ? List.of() : history.nemesis(Foreign.class).toList();
+        this.foreignEvents =
+                isRun
+                        ? List.of()
+                        : history.nemesis().stream()
+                                .filter(event -> event instanceof Foreign || event instanceof Own)
+                                .toList();
         IntStream.range(0, history.size())
                 .filter(i -> history.outcome(i) != Outcome.OK && !Refusals.isRefusal(history, i))
                 .forEach(this::addUnanswered);
@@ -124,9 +132,12 @@ final class LockLosses {
     /// Such an event does not say when its fault ends.
     private Optional<Loss> findForeignEvent(String names) {
         return foreignEvents.stream()
-                .filter(event -> event.f().matches(names))
+                .filter(event -> NemesisCodec.f(event).matches(names))
                 .findFirst()
-                .map(event -> new Loss(event.timeNanos(), "the nemesis had recorded " + event.f()));
+                .map(event ->
+                        new Loss(
+                                event.timeNanos(),
+                                "the nemesis had recorded " + NemesisCodec.f(event)));
     }
 
     private Loss toLoss(int call) {

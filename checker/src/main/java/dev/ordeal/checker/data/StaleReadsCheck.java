@@ -11,8 +11,8 @@ import dev.ordeal.checker.bounds.Bounds;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.OwnEvent;
 import dev.ordeal.checker.history.Values;
-import dev.ordeal.checker.lag.FinalRound;
 import dev.ordeal.checker.lag.LaggingReads;
 import dev.ordeal.checker.linear.Decision;
 import dev.ordeal.checker.linear.Descriptions;
@@ -207,7 +207,9 @@ public final class StaleReadsCheck {
     private String lagOrLoss(int key) {
         return "the last reads of %s are outdated or differ (%s), which may be lag or a loss: read every node after it has settled, and put the nemesis event \"%s\" before these reads"
                 .formatted(
-                        name(key), evidence.values(answers.reads(key), " read "), FinalRound.EVENT);
+                        name(key),
+                        evidence.values(answers.reads(key), " read "),
+                        OwnEvent.FINAL_READS.f());
     }
 
     private String valid(Compared compared) {

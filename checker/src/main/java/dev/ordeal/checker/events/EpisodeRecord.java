@@ -3,6 +3,7 @@ package dev.ordeal.checker.events;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.OwnEvent;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,8 +37,6 @@ public record EpisodeRecord(
         long readsNanos,
         long endNanos,
         boolean hadAbort) {
-    public static final String EVENT = "episode";
-
     public enum Ending {
         COMPLETED,
         /// The operations that open its key were not answered, so it sent no request.
@@ -65,17 +64,18 @@ public record EpisodeRecord(
         if (hadAbort) {
             fields.put("abort", true);
         }
-        return new NemesisEvent.Foreign(endNanos, EVENT, fields);
+        return OwnEvent.EPISODE.at(endNanos, fields);
     }
 
     public static List<EpisodeRecord> allIn(History history) {
-        return history.nemesis(NemesisEvent.Foreign.class)
-                .filter(event -> event.f().equals(EVENT) && event.value().containsKey("ending"))
+        return OwnEvent.EPISODE
+                .streamIn(history)
+                .filter(event -> event.value().containsKey("ending"))
                 .map(EpisodeRecord::of)
                 .toList();
     }
 
-    private static EpisodeRecord of(NemesisEvent.Foreign event) {
+    private static EpisodeRecord of(NemesisEvent.Own event) {
         Map<String, @Nullable Object> fields = event.value();
         return new EpisodeRecord(
                 (int) number(fields.get("number")),

@@ -2,6 +2,7 @@ package dev.ordeal.checker.events;
 
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.OwnEvent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,20 +15,18 @@ import org.jspecify.annotations.Nullable;
 /// @param error of the last attempt; null if it was answered
 public record KeyProbe(
         long timeNanos, String operation, String key, int attempts, @Nullable String error) {
-    public static final String EVENT = "key-probe";
-
     public NemesisEvent event() {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("operation", operation);
         fields.put("key", key);
         fields.put("attempts", attempts);
         fields.put("error", error);
-        return new NemesisEvent.Foreign(timeNanos, EVENT, fields);
+        return OwnEvent.KEY_PROBE.at(timeNanos, fields);
     }
 
     public static List<KeyProbe> allIn(History history) {
-        return history.nemesis(NemesisEvent.Foreign.class)
-                .filter(event -> event.f().equals(EVENT))
+        return OwnEvent.KEY_PROBE
+                .streamIn(history)
                 .map(event ->
                         new KeyProbe(
                                 event.timeNanos(),

@@ -2,7 +2,8 @@ package dev.ordeal.checker.events;
 
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
-import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import dev.ordeal.checker.history.NemesisEvent.Own;
+import dev.ordeal.checker.history.OwnEvent;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -16,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param isContested whether an earlier request for another role may still take effect, because it has had no answer
 public record MemberRequest(long timeNanos, String node, Role role, boolean isContested) {
-    private static final String EVENT = "member-request";
     private static final String CONTESTED = "contested";
 
     public enum Role {
@@ -42,7 +42,7 @@ public record MemberRequest(long timeNanos, String node, Role role, boolean isCo
         if (isContested) {
             fields.put(CONTESTED, true);
         }
-        return new Foreign(timeNanos, EVENT, fields);
+        return OwnEvent.MEMBER_REQUEST.at(timeNanos, fields);
     }
 
     public static List<MemberRequest> allIn(History history) {
@@ -51,8 +51,8 @@ public record MemberRequest(long timeNanos, String node, Role role, boolean isCo
 
     /// Reads an event; empty if it is of another kind.
     public static Optional<MemberRequest> of(NemesisEvent event) {
-        if (event instanceof Foreign(long nanos, String f, var fields)
-                && f.equals(EVENT)
+        if (event instanceof Own(long nanos, OwnEvent kind, var fields)
+                && kind == OwnEvent.MEMBER_REQUEST
                 && fields.get("node") instanceof String node) {
             return Stream.of(Role.values())
                     .filter(role -> role.word().equals(fields.get("role")))

@@ -2,7 +2,8 @@ package dev.ordeal.checker.events;
 
 import dev.ordeal.checker.events.MemberRequest.Role;
 import dev.ordeal.checker.history.NemesisEvent;
-import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import dev.ordeal.checker.history.NemesisEvent.Own;
+import dev.ordeal.checker.history.OwnEvent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,8 +22,6 @@ public record MembersSeen(
         List<String> voters,
         List<String> learners,
         long previousUntilNanos) {
-    private static final String EVENT = "members-seen";
-
     public MembersSeen {
         voters = List.copyOf(voters);
         learners = List.copyOf(learners);
@@ -45,13 +44,13 @@ public record MembersSeen(
             fields.put("learners", learners);
         }
         fields.put("previousUntil", previousUntilNanos);
-        return new Foreign(timeNanos, EVENT, fields);
+        return OwnEvent.MEMBERS_SEEN.at(timeNanos, fields);
     }
 
     /// Reads an event; empty if it is of another kind.
     public static Optional<MembersSeen> of(NemesisEvent event) {
-        if (event instanceof Foreign(long nanos, String f, var fields)
-                && f.equals(EVENT)
+        if (event instanceof Own(long nanos, OwnEvent kind, var fields)
+                && kind == OwnEvent.MEMBERS_SEEN
                 && fields.get("previousUntil") instanceof Number previousUntil) {
             return Optional.of(
                     new MembersSeen(

@@ -2,7 +2,8 @@ package dev.ordeal.checker.events;
 
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
-import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import dev.ordeal.checker.history.NemesisEvent.Own;
+import dev.ordeal.checker.history.OwnEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,12 +14,9 @@ import java.util.TreeMap;
 /// @param returnedNanos the time of the history at which the node came back
 /// @param hadSnapshot whether a log showed the transfer of a snapshot after that
 public record NodeCaughtUp(String node, long returnedNanos, boolean hadSnapshot) {
-    private static final String EVENT = "node-caught-up";
-
     public NemesisEvent toEvent(long timeNanos) {
-        return new Foreign(
+        return OwnEvent.NODE_CAUGHT_UP.at(
                 timeNanos,
-                EVENT,
                 new TreeMap<>(
                         Map.of(
                                 "node",
@@ -31,9 +29,8 @@ public record NodeCaughtUp(String node, long returnedNanos, boolean hadSnapshot)
 
     public static List<NodeCaughtUp> allIn(History history) {
         List<NodeCaughtUp> all = new ArrayList<>();
-        for (Foreign event : history.nemesis(Foreign.class).toList()) {
-            if (event.f().equals(EVENT)
-                    && event.value().get("node") instanceof String node
+        for (Own event : OwnEvent.NODE_CAUGHT_UP.streamIn(history).toList()) {
+            if (event.value().get("node") instanceof String node
                     && event.value().get("returned") instanceof Number returned) {
                 boolean hadSnapshot = Boolean.TRUE.equals(event.value().get("hadSnapshot"));
                 all.add(new NodeCaughtUp(node, returned.longValue(), hadSnapshot));

@@ -2,6 +2,7 @@ package dev.ordeal.checker.events;
 
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.OwnEvent;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -13,8 +14,6 @@ import java.util.TreeMap;
 /// @param rate the operations per second that fit the share of the CPUs which the run got
 /// @param hasChosenRate whether the run has fitted its rate to the CPUs by itself, so that its load is not what took them
 public record Overload(long waitingPercent, long rate, boolean hasChosenRate) {
-    private static final String EVENT = "overloaded";
-
     public Overload(long waitingPercent, long rate) {
         this(waitingPercent, rate, false);
     }
@@ -24,9 +23,8 @@ public record Overload(long waitingPercent, long rate, boolean hasChosenRate) {
     }
 
     public NemesisEvent toEvent(long timeNanos) {
-        return new NemesisEvent.Foreign(
+        return OwnEvent.OVERLOADED.at(
                 timeNanos,
-                EVENT,
                 new TreeMap<>(
                         Map.of(
                                 "waitingPercent",
@@ -39,15 +37,15 @@ public record Overload(long waitingPercent, long rate, boolean hasChosenRate) {
 
     public static Optional<Overload> in(History history) {
         for (NemesisEvent event : history.nemesis()) {
-            if (event instanceof NemesisEvent.Foreign foreign
-                    && foreign.f().equals(EVENT)
-                    && foreign.value().get("waitingPercent") instanceof Number waiting
-                    && foreign.value().get("rate") instanceof Number lowerRate) {
+            if (event instanceof NemesisEvent.Own own
+                    && own.kind() == OwnEvent.OVERLOADED
+                    && own.value().get("waitingPercent") instanceof Number waiting
+                    && own.value().get("rate") instanceof Number lowerRate) {
                 return Optional.of(
                         new Overload(
                                 waiting.longValue(),
                                 lowerRate.longValue(),
-                                Boolean.TRUE.equals(foreign.value().get("hasChosenRate"))));
+                                Boolean.TRUE.equals(own.value().get("hasChosenRate"))));
             }
         }
         return Optional.empty();

@@ -1,7 +1,7 @@
 package dev.ordeal.checker.events;
 
 import dev.ordeal.checker.history.NemesisEvent;
-import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import dev.ordeal.checker.history.OwnEvent;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -11,12 +11,9 @@ import java.util.TreeMap;
 /// @param node the one that got the copy
 /// @param answer how the copy ended, in words
 public record RepeatedRequest(long process, String node, String answer) {
-    private static final String EVENT = "request-repeated";
-
     public NemesisEvent toEvent(long timeNanos) {
-        return new Foreign(
+        return OwnEvent.REQUEST_REPEATED.at(
                 timeNanos,
-                EVENT,
                 new TreeMap<>(Map.of("process", process, "node", node, "answer", answer)));
     }
 }

@@ -2,6 +2,7 @@ package dev.ordeal.checker.events;
 
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.OwnEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,20 +13,16 @@ import java.util.TreeMap;
 /// @param version in words, such as `old version, 3.4.14`
 /// @param isLast whether it completes the upgrade
 public record VersionChange(long timeNanos, List<String> nodes, String version, boolean isLast) {
-    private static final String EVENT = "version";
-
     public NemesisEvent event() {
-        return new NemesisEvent.Foreign(
+        return OwnEvent.VERSION.at(
                 timeNanos,
-                EVENT,
                 new TreeMap<>(Map.of("machines", nodes, "installed", version, "last", isLast)));
     }
 
     public static List<VersionChange> allIn(History history) {
         List<VersionChange> changes = new ArrayList<>();
-        for (NemesisEvent.Foreign event : history.nemesis(NemesisEvent.Foreign.class).toList()) {
-            if (event.f().equals(EVENT)
-                    && event.value().get("machines") instanceof List<?> nodes
+        for (NemesisEvent.Own event : OwnEvent.VERSION.streamIn(history).toList()) {
+            if (event.value().get("machines") instanceof List<?> nodes
                     && event.value().get("installed") instanceof String version) {
                 changes.add(
                         new VersionChange(

@@ -9,18 +9,16 @@ import java.util.TreeMap;
 ///
 /// @param command the name of the change, as in its invocation
 public record AnsweredElsewhere(String command, String node) {
-    private static final String EVENT = "answered-elsewhere";
-
     public NemesisEvent toEvent(long timeNanos) {
-        return new NemesisEvent.Foreign(
-                timeNanos, EVENT, new TreeMap<>(Map.of("command", command, "node", node)));
+        return OwnEvent.ANSWERED_ELSEWHERE.at(
+                timeNanos, new TreeMap<>(Map.of("command", command, "node", node)));
     }
 
     static Optional<AnsweredElsewhere> of(NemesisEvent event) {
-        return event instanceof NemesisEvent.Foreign foreign
-                        && foreign.f().equals(EVENT)
-                        && foreign.value().get("command") instanceof String command
-                        && foreign.value().get("node") instanceof String node
+        return event instanceof NemesisEvent.Own own
+                        && own.kind() == OwnEvent.ANSWERED_ELSEWHERE
+                        && own.value().get("command") instanceof String command
+                        && own.value().get("node") instanceof String node
                 ? Optional.of(new AnsweredElsewhere(command, node))
                 : Optional.empty();
     }

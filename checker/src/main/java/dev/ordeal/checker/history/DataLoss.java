@@ -7,18 +7,16 @@ import java.util.stream.Collectors;
 /// Marks a strike that deletes the data of its nodes. The kind of a fault that a user has defined does not tell that.
 public final class DataLoss {
 
-    private static final String EVENT = "data-loss";
-
     private DataLoss() {}
 
     public static NemesisEvent toEvent(long timeNanos, int strikeId) {
-        return new NemesisEvent.Foreign(timeNanos, EVENT, Map.of("id", strikeId));
+        return OwnEvent.DATA_LOSS.at(timeNanos, Map.of("id", strikeId));
     }
 
     /// Returns the ids of the marked strikes.
     public static Set<Integer> strikesIn(History history) {
-        return history.nemesis(NemesisEvent.Foreign.class)
-                .filter(event -> event.f().equals(EVENT))
+        return OwnEvent.DATA_LOSS
+                .streamIn(history)
                 .map(event -> event.value().get("id"))
                 .filter(Number.class::isInstance)
                 .map(id -> ((Number) id).intValue())

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 /// @param toNanos when it was over, or was noticed
 /// @param sentence what failed, for the user
 public record Incident(Kind kind, long fromNanos, long toNanos, String sentence) {
-    private static final String EVENT = "incident";
-
     public enum Kind {
         /// The engine went away, or has restarted.
         ENGINE_LOST,
@@ -101,9 +99,8 @@ public record Incident(Kind kind, long fromNanos, long toNanos, String sentence)
     }
 
     public NemesisEvent toEvent(long timeNanos) {
-        return new NemesisEvent.Foreign(
+        return OwnEvent.INCIDENT.at(
                 timeNanos,
-                EVENT,
                 new TreeMap<>(
                         Map.of(
                                 "kind",
@@ -120,12 +117,12 @@ public record Incident(Kind kind, long fromNanos, long toNanos, String sentence)
     public static List<Incident> allIn(History history) {
         List<Incident> incidents = new ArrayList<>();
         for (NemesisEvent event : history.nemesis()) {
-            if (event instanceof NemesisEvent.Foreign foreign
-                    && foreign.f().equals(EVENT)
-                    && foreign.value().get("from") instanceof Number from
-                    && foreign.value().get("to") instanceof Number to
-                    && foreign.value().get("sentence") instanceof String sentence) {
-                Kind kind = Kind.named(foreign.value().get("kind"));
+            if (event instanceof NemesisEvent.Own own
+                    && own.kind() == OwnEvent.INCIDENT
+                    && own.value().get("from") instanceof Number from
+                    && own.value().get("to") instanceof Number to
+                    && own.value().get("sentence") instanceof String sentence) {
+                Kind kind = Kind.named(own.value().get("kind"));
                 incidents.add(new Incident(kind, from.longValue(), to.longValue(), sentence));
             }
         }

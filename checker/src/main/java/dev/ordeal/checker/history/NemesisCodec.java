@@ -15,6 +15,7 @@ import dev.ordeal.checker.history.NemesisEvent.LiftProbed;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
 import dev.ordeal.checker.history.NemesisEvent.MessagePlanned;
 import dev.ordeal.checker.history.NemesisEvent.NodeFailed;
+import dev.ordeal.checker.history.NemesisEvent.Own;
 import dev.ordeal.checker.history.NemesisEvent.PhaseEntered;
 import dev.ordeal.checker.history.NemesisEvent.RuleBroken;
 import dev.ordeal.checker.history.NemesisEvent.ViolationSeen;
@@ -25,7 +26,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/// Converts nemesis events to and from the `f` and `value` of a history's line. Only this class spells their keys.
+/// Converts nemesis events to and from the `f` and `value` of a history's line. It spells the keys of all but [Own] events.
 ///
 /// A line about a fault has its kind as `f` and its stage as `phase`: `strike`, `probe`, `heal`, `healed`, `skipped`. Lines of
 /// other tools become [Foreign] events, and are written unchanged.
@@ -54,7 +55,13 @@ public final class NemesisCodec {
     public static NemesisEvent read(
             long timeNanos, String f, Map<String, ? extends @Nullable Object> value) {
         NemesisEvent known = known(timeNanos, f, new Fields(value));
-        return known == null ? new Foreign(timeNanos, f, new LinkedHashMap<>(value)) : known;
+        if (known != null) {
+            return known;
+        }
+        Map<String, @Nullable Object> copy = new LinkedHashMap<>(value);
+        return OwnEvent.withF(f)
+                .map(kind -> kind.at(timeNanos, copy))
+                .orElseGet(() -> new Foreign(timeNanos, f, copy));
     }
 
     /// Null if the line lacks what the event needs.
@@ -164,6 +171,7 @@ public final class NemesisCodec {
             case LoadEnded ignored -> LOAD;
             case ClusterFailed ignored -> FAILURE;
             case NodeFailed ignored -> NODE;
+            case Own it -> it.kind().f();
             case Foreign it -> it.f();
         };
     }
@@ -208,6 +216,7 @@ public final class NemesisCodec {
                             "reason", it.reason());
             case ClusterFailed it -> map("sentence", it.sentence());
             case NodeFailed it -> failure(it);
+            case Own it -> new LinkedHashMap<>(it.value());
             case Foreign it -> new LinkedHashMap<>(it.value());
         };
     }

@@ -285,6 +285,14 @@ public sealed interface NemesisEvent {
         }
     }
 
+    /// Something else that a run records about itself. [OwnEvent#at] creates it.
+    record Own(long timeNanos, OwnEvent kind, Map<String, @Nullable Object> value)
+            implements NemesisEvent {
+        public Own {
+            value = Collections.unmodifiableMap(value);
+        }
+    }
+
     /// An event of another tool's nemesis, such as Jepsen's. The caller must no longer change its details.
     record Foreign(long timeNanos, String f, Map<String, @Nullable Object> value)
             implements NemesisEvent {

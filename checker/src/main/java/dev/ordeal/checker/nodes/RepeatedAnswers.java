@@ -5,7 +5,7 @@ import dev.ordeal.checker.Compared.Unit;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
-import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import dev.ordeal.checker.history.OwnEvent;
 import java.util.Map;
 import java.util.Set;
 
@@ -25,19 +25,17 @@ public final class RepeatedAnswers {
 
     static final Set<String> RULES = Set.of(RULE, ONCE, APPLIED);
 
-    private static final String EVENT = "repetitions";
-
     private RepeatedAnswers() {}
 
     /// The event that says how many answers to repetitions the clients compared with an earlier answer.
     public static NemesisEvent compared(long timeNanos, long repetitions) {
-        return new Foreign(timeNanos, EVENT, Map.of("compared", repetitions));
+        return OwnEvent.REPETITIONS.at(timeNanos, Map.of("compared", repetitions));
     }
 
     public static Finding check(History history) {
         long repetitions =
-                history.nemesis(Foreign.class)
-                        .filter(event -> event.f().equals(EVENT))
+                OwnEvent.REPETITIONS
+                        .streamIn(history)
                         .mapToLong(event ->
                                 event.value().get("compared") instanceof Number count
                                         ? count.longValue()

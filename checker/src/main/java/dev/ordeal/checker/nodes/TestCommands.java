@@ -13,6 +13,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.OwnEvent;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.linear.Plural;
 import java.util.ArrayList;
@@ -31,8 +32,6 @@ import java.util.stream.Stream;
 /// its exit code in the first line of the error, and its output in the others.
 public final class TestCommands {
     public static final String NAME = "test commands";
-
-    private static final String UNFINISHED = "unfinished-test";
 
     /// As many as the report for a terminal shows.
     private static final int LINES = 12;
@@ -53,7 +52,7 @@ public final class TestCommands {
 
     /// The event that says that a command which the verdict needs has no result.
     public static NemesisEvent unfinished(long timeNanos, String sentence) {
-        return new NemesisEvent.Foreign(timeNanos, UNFINISHED, Map.of("sentence", sentence));
+        return OwnEvent.UNFINISHED_TEST.at(timeNanos, Map.of("sentence", sentence));
     }
 
     public static Finding check(History history) {
@@ -82,8 +81,8 @@ public final class TestCommands {
             }
         }
         List<String> open = new ArrayList<>();
-        history.nemesis(NemesisEvent.Foreign.class)
-                .filter(event -> event.f().equals(UNFINISHED))
+        OwnEvent.UNFINISHED_TEST
+                .streamIn(history)
                 .map(event -> String.valueOf(event.value().get("sentence")))
                 .distinct()
                 .forEach(open::add);

@@ -2,7 +2,8 @@ package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
-import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import dev.ordeal.checker.history.NemesisEvent.Own;
+import dev.ordeal.checker.history.OwnEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +21,6 @@ public record CatchUpResult(
         boolean hasLed,
         boolean hadSnapshot,
         Extent extent) {
-    private static final String EVENT = "catch-up-probed";
-
     /// How far the probe went.
     ///
     /// @param readKeys how many keys the node was asked for
@@ -31,9 +30,8 @@ public record CatchUpResult(
     public record Extent(int readKeys, int allKeys, boolean keptMemory, boolean wasRestarted) {}
 
     public NemesisEvent toEvent() {
-        return new Foreign(
+        return OwnEvent.CATCH_UP_PROBED.at(
                 timeNanos,
-                EVENT,
                 new TreeMap<>(
                         Map.of(
                                 "node",
@@ -56,7 +54,7 @@ public record CatchUpResult(
 
     static List<CatchUpResult> readAll(History history) {
         List<CatchUpResult> results = new ArrayList<>();
-        for (Foreign event : ProbeEvents.select(EVENT, history)) {
+        for (Own event : OwnEvent.CATCH_UP_PROBED.streamIn(history).toList()) {
             Map<String, ?> fields = event.value();
             if (fields.get("node") instanceof String node
                     && fields.get("readsFrom") instanceof Number readsFrom) {

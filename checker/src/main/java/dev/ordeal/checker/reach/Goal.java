@@ -2,7 +2,7 @@ package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
-import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import dev.ordeal.checker.history.OwnEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +24,6 @@ public record Goal(
         boolean needsFinalReads,
         Probing probing,
         @Nullable ServicePromise service) {
-    private static final String EVENT = "goal";
-
     /// Which answers would show the damage of a strike.
     public enum Answers {
         /// Those to the reads and the writes of a built-in workload.
@@ -86,14 +84,11 @@ public record Goal(
         if (service != null) {
             fields.put("service", service.toFields());
         }
-        return new Foreign(timeNanos, EVENT, fields);
+        return OwnEvent.GOAL.at(timeNanos, fields);
     }
 
     public static Optional<Goal> in(History history) {
-        return history.nemesis(Foreign.class)
-                .filter(event -> event.f().equals(EVENT))
-                .findFirst()
-                .flatMap(event -> read(event.value()));
+        return OwnEvent.GOAL.streamIn(history).findFirst().flatMap(event -> read(event.value()));
     }
 
     private static Optional<Goal> read(Map<String, @Nullable Object> fields) {

@@ -2,7 +2,8 @@ package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
-import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import dev.ordeal.checker.history.NemesisEvent.Own;
+import dev.ordeal.checker.history.OwnEvent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,18 +14,14 @@ import java.util.TreeMap;
 ///
 /// @param requests how many it has repeated
 public record RetryResult(Mistake mistake, long requests) {
-    private static final String EVENT = "retries-probed";
-
     public NemesisEvent toEvent(long timeNanos) {
-        return new Foreign(
-                timeNanos,
-                EVENT,
-                new TreeMap<>(Map.of("mistake", mistake.id(), "requests", requests)));
+        return OwnEvent.RETRIES_PROBED.at(
+                timeNanos, new TreeMap<>(Map.of("mistake", mistake.id(), "requests", requests)));
     }
 
     static List<RetryResult> readAll(History history) {
         List<RetryResult> results = new ArrayList<>();
-        for (Foreign event : ProbeEvents.select(EVENT, history)) {
+        for (Own event : OwnEvent.RETRIES_PROBED.streamIn(history).toList()) {
             if (event.value().get("requests") instanceof Number requests) {
                 Mistake.withId(String.valueOf(event.value().get("mistake")))
                         .map(mistake -> new RetryResult(mistake, requests.longValue()))

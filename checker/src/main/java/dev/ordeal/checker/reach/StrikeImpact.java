@@ -1,7 +1,8 @@
 package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.history.NemesisEvent;
-import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import dev.ordeal.checker.history.NemesisEvent.Own;
+import dev.ordeal.checker.history.OwnEvent;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,8 +19,6 @@ import org.jspecify.annotations.Nullable;
 public record StrikeImpact(
         Traffic traffic, @Nullable Integer strength, @Nullable ClockError clock) {
     public static final StrikeImpact NONE = new StrikeImpact(Traffic.NO_LINKS, null, null);
-
-    private static final String EVENT = "strike-impact";
 
     /// Whether the nodes used the links of an injection while it was in force. For a strike with several injections,
     /// the last of these that applies to any of them holds.
@@ -72,15 +71,15 @@ public record StrikeImpact(
             fields.put("clockRate", clock.rate);
             fields.put("clockOffsetNanos", clock.offsetNanos);
         }
-        return new Foreign(timeNanos, EVENT, fields);
+        return OwnEvent.STRIKE_IMPACT.at(timeNanos, fields);
     }
 
     /// The impact of each strike that has one, by its id.
     static Map<Integer, StrikeImpact> byStrike(List<NemesisEvent> events) {
         Map<Integer, StrikeImpact> impacts = new HashMap<>();
         for (NemesisEvent event : events) {
-            if (event instanceof Foreign(long nanos, String f, var fields)
-                    && f.equals(EVENT)
+            if (event instanceof Own(long nanos, OwnEvent kind, var fields)
+                    && kind == OwnEvent.STRIKE_IMPACT
                     && fields.get("id") instanceof Number id) {
                 impacts.merge(id.intValue(), read(fields), StrikeImpact::and);
             }

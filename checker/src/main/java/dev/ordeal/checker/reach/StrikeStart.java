@@ -2,7 +2,8 @@ package dev.ordeal.checker.reach;
 
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
-import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import dev.ordeal.checker.history.NemesisEvent.Own;
+import dev.ordeal.checker.history.OwnEvent;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,8 +15,6 @@ import org.jspecify.annotations.Nullable;
 /// @param leader the node that the system last named as its leader; null if it named none
 /// @param hitsLeader whether the strike is aimed at that node
 public record StrikeStart(int strike, @Nullable String leader, boolean hitsLeader) {
-    private static final String EVENT = "strike-start";
-
     public NemesisEvent toEvent(long timeNanos) {
         Map<String, @Nullable Object> fields = new LinkedHashMap<>();
         fields.put("id", strike);
@@ -23,7 +22,7 @@ public record StrikeStart(int strike, @Nullable String leader, boolean hitsLeade
             fields.put("leader", leader);
             fields.put("hitsLeader", hitsLeader);
         }
-        return new Foreign(timeNanos, EVENT, fields);
+        return OwnEvent.STRIKE_START.at(timeNanos, fields);
     }
 
     /// Finds the time at which each strike of a history began, by its id.
@@ -36,8 +35,8 @@ public record StrikeStart(int strike, @Nullable String leader, boolean hitsLeade
     }
 
     static Optional<StrikeStart> of(NemesisEvent event) {
-        if (event instanceof Foreign(long nanos, String f, var fields)
-                && f.equals(EVENT)
+        if (event instanceof Own(long nanos, OwnEvent kind, var fields)
+                && kind == OwnEvent.STRIKE_START
                 && fields.get("id") instanceof Number id) {
             String leader = fields.get("leader") instanceof String name ? name : null;
             return Optional.of(

@@ -9,8 +9,9 @@ import dev.ordeal.checker.data.QueueDelivery;
 import dev.ordeal.checker.data.StaleReadsCheck;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
-import dev.ordeal.checker.history.NemesisEvent.Foreign;
+import dev.ordeal.checker.history.NemesisEvent.Own;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.OwnEvent;
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.checker.reach.FreshKeyEvents;
 import dev.ordeal.checker.reach.Gap;
@@ -25,8 +26,6 @@ import org.jspecify.annotations.Nullable;
 /// What the age of a run's keys means for its verdict: retired keys must be read back, and keys that never retire collect unknown
 /// outcomes until these explain almost any answer.
 public final class AgedKeys {
-    private static final String READ_BACK = "retired-keys";
-
     /// Changes without a unique value. If the outcome of one is unknown, it fits at any later time.
     private static final Set<String> BLUNTING =
             Set.of("transfer", "increment", "dequeue", "delete");
@@ -37,22 +36,20 @@ public final class AgedKeys {
     private AgedKeys() {}
 
     public static NemesisEvent readBack(long timeNanos, long retired, long read) {
-        return new Foreign(
-                timeNanos, READ_BACK, new TreeMap<>(Map.of("retired", retired, "read", read)));
+        return OwnEvent.RETIRED_KEYS.at(
+                timeNanos, new TreeMap<>(Map.of("retired", retired, "read", read)));
     }
 
     /// Returns how many keys had retired by the end of the run; 0 if the run kept its keys.
     public static long countRetired(History history) {
-        return event(history, READ_BACK).map(event -> event.value().get("retired")).orElse(null)
-                        instanceof Number retired
+        return readCounts(history).get("retired") instanceof Number retired
                 ? retired.longValue()
                 : 0;
     }
 
     /// Finds whether the run has ended before it had read all retired keys.
     static Optional<Gap> findUnreadKeys(History history) {
-        Map<String, @Nullable Object> counts =
-                event(history, READ_BACK).map(Foreign::value).orElse(Map.of());
+        Map<String, @Nullable Object> counts = readCounts(history);
         return history.hasEnded()
                         && counts.get("retired") instanceof Number retired
                         && counts.get("read") instanceof Number read
@@ -68,7 +65,7 @@ public final class AgedKeys {
             return finding;
         }
         if (run.checks().stream().anyMatch(StaleReadsCheck::isName)
-                && event(history, READ_BACK).isEmpty()) {
+                && !OwnEvent.RETIRED_KEYS.isIn(history)) {
             return finding.withBound(
                     Bound.Kind.FIXED_KEYS,
                     "the keys did not retire, and reads that may lag cannot show the loss of a write that was overwritten later: use many more --keys");
@@ -85,10 +82,6 @@ public final class AgedKeys {
     private static boolean hasDrawnFaults(History history) {
         return Goal.in(history).filter(goal -> goal.faults().isEmpty()).isPresent()
                 && FaultCounts.of(history).planned() > 0;
-    }
-
-    private static Optional<Foreign> event(History history, String name) {
-        return history.nemesis(Foreign.class).filter(event -> event.f().equals(name)).findFirst();
     }
 
     /// Finds whether over a quarter of the operations came after many unknown outcomes on their key. The few keys that live long on
@@ -121,5 +114,9 @@ public final class AgedKeys {
         return Optional.of(
                 "the check became weak after %s: keys had %s or more changes with an unknown outcome, which can explain a lost or repeated change.%s Use more --keys, or several shorter runs"
                         .formatted(Descriptions.span(history, sinceNanos), MANY_UNKNOWN, cause));
+    }
+
+    private static Map<String, @Nullable Object> readCounts(History history) {
+        return OwnEvent.RETIRED_KEYS.streamIn(history).findFirst().map(Own::value).orElse(Map.of());
     }
 }

@@ -10,10 +10,10 @@ import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.events.FaultPeriods;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
-import dev.ordeal.checker.history.NemesisEvent.Foreign;
 import dev.ordeal.checker.history.NemesisEvent.LoadEnded;
 import dev.ordeal.checker.history.Operation;
 import dev.ordeal.checker.history.Outcome;
+import dev.ordeal.checker.history.OwnEvent;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.progress.OperationProgress;
 import dev.ordeal.checker.reach.AnswerThresholds;
@@ -25,8 +25,6 @@ import java.util.TreeMap;
 /// Decides whether the system answered enough of the load to be tested by it. Operations before and after the load do not count. An
 /// operation without an answer is *unexplained* unless it overlaps a fault or the recovery from one.
 public final class LoadAnswers {
-    private static final String TURNED_AWAY = "turned-away";
-
     /// The assumed length of an operation with an unknown outcome, which has no end in the history.
     private static final long UNKNOWN_NANOS = 1_000_000_000L;
 
@@ -75,7 +73,7 @@ public final class LoadAnswers {
     /// The event that says that all answers of the load had the HTTP status 401, 403 or 404. Their operations do not show that if the
     /// description counts these statuses as done.
     public static NemesisEvent allTurnedAway(long timeNanos, long answers) {
-        return new Foreign(timeNanos, TURNED_AWAY, Map.of("answers", answers));
+        return OwnEvent.TURNED_AWAY.at(timeNanos, Map.of("answers", answers));
     }
 
     boolean endsAtOutage() {
@@ -141,7 +139,7 @@ public final class LoadAnswers {
     }
 
     private Optional<String> shortcoming(boolean needsMany) {
-        if (history.nemesis(Foreign.class).anyMatch(event -> event.f().equals(TURNED_AWAY))) {
+        if (OwnEvent.TURNED_AWAY.isIn(history)) {
             // If most operations failed, a 404 may just mean that no write has succeeded.
             return Optional.of(
                     2 * all.answered < all.tried

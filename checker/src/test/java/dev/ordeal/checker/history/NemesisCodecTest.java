@@ -52,6 +52,7 @@ class NemesisCodecTest {
                                     List.of("panic: no", "main.main()"),
                                     null)
                             .excusedBy(Excuse.ALLOWED),
+                    OwnEvent.EXAM.at(12, Map.of("node", "n2")),
                     new NemesisEvent.Foreign(12, "start-partition", Map.of("value", "majority")));
 
     @TempDir Path folder;

@@ -12,14 +12,11 @@ import org.jspecify.annotations.Nullable;
 
 /// A system whose clients log in, and may send several requests for one operation. A session belongs to a client, and outlives its process numbers.
 public interface ClientSessions {
-    /// The `f` of the events that show the requests of an operation.
-    String FLOW = "flow";
-
     /// Forgets earlier sessions. Called before the cluster starts.
     ///
     /// @param clients process `p` belongs to client `p mod clients`
     /// @param keys those of a built-in workload, which [TestedSystem#prepare] may have to create
-    /// @param onFlow gets the value of a [#FLOW] event on the client's thread, before the operation completes
+    /// @param onFlow gets the value of a `flow` event on the client's thread, before the operation completes
     void beginRun(
             int clients,
             Supplier<List<String>> keys,

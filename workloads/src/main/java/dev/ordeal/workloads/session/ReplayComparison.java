@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.ordeal.checker.events.KeyProbe;
+import dev.ordeal.checker.history.OwnEvent;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.migration.HistoryMigration;
@@ -48,7 +48,7 @@ public record ReplayComparison(RunDirectory recorded, RunDirectory replayed) {
                 }
                 JsonNode event = event(was);
                 String process = event.path("process").asText();
-                if (isEnd(event) && event(is).path("f").asText().equals(KeyProbe.EVENT)) {
+                if (isEnd(event) && event(is).path("f").asText().equals(OwnEvent.KEY_PROBE.f())) {
                     return Optional.empty(); // The recorded run did not probe its keys.
                 }
                 if (!Objects.equals(was, is)

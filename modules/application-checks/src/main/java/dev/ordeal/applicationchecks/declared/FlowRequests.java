@@ -1,8 +1,8 @@
 package dev.ordeal.applicationchecks.declared;
 
 import dev.ordeal.checker.history.History;
-import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
+import dev.ordeal.checker.history.OwnEvent;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -13,8 +13,6 @@ import java.util.stream.Stream;
 
 /// The requests of an operation that was interrupted or sent twice, as its `flow` event lists them.
 public final class FlowRequests {
-    private static final String EVENT = "flow";
-
     /// For an operation without such an event.
     static final FlowRequests NONE = new FlowRequests(List.of());
 
@@ -85,8 +83,8 @@ public final class FlowRequests {
         Map<String, List<Operation>> byProcess =
                 operations.stream().collect(Collectors.groupingBy(Operation::process));
         Map<Integer, FlowRequests> flows = new HashMap<>();
-        history.nemesis(NemesisEvent.Foreign.class)
-                .filter(event -> event.f().equals(EVENT))
+        OwnEvent.FLOW
+                .streamIn(history)
                 .forEach(event ->
                         byProcess
                                 .getOrDefault(

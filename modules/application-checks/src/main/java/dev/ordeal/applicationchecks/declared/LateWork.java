@@ -8,6 +8,7 @@ import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.OwnEvent;
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.checker.history.RunPhase;
 import java.time.Duration;
@@ -26,7 +27,6 @@ import java.util.stream.Stream;
 public record LateWork(History history, long readNanos, Duration patience) {
     private static final String PENDING =
             "this may only be late, and the run did not wait for it: ";
-    private static final String WAITED = "waited";
 
     /// The finding for some evidence, which is not empty.
     public Finding finding(
@@ -102,16 +102,15 @@ public record LateWork(History history, long readNanos, Duration patience) {
 
     /// The event that keeps such a note in the history. It also separates two rounds of reads.
     public static NemesisEvent event(long timeNanos, String note) {
-        return new NemesisEvent.Foreign(timeNanos, WAITED, Map.of("sentence", note));
+        return OwnEvent.WAITED.at(timeNanos, Map.of("sentence", note));
     }
 
     static List<Long> endsOfWaits(History history) {
         return waits(history).map(NemesisEvent::timeNanos).toList();
     }
 
-    private static Stream<NemesisEvent.Foreign> waits(History history) {
-        return history.nemesis(NemesisEvent.Foreign.class)
-                .filter(event -> event.f().equals(WAITED));
+    private static Stream<NemesisEvent.Own> waits(History history) {
+        return OwnEvent.WAITED.streamIn(history);
     }
 
     /// The note about the last wait of a run.

@@ -3,6 +3,7 @@ package dev.ordeal.applicationchecks.serial;
 import com.fasterxml.jackson.core.type.TypeReference;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.OwnEvent;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +21,6 @@ public record VersionBatch(
         List<String> ignored,
         long fromNanos,
         long toNanos) {
-    private static final String EVENT = "version-batch";
-
     /// In the order of a run.
     public enum Stage {
         /// Shows which operations the old version has.
@@ -47,16 +46,15 @@ public record VersionBatch(
     }
 
     public NemesisEvent event() {
-        return new NemesisEvent.Foreign(
+        return OwnEvent.VERSION_BATCH.at(
                 toNanos,
-                EVENT,
                 Anomaly.JSON.convertValue(
                         this, new TypeReference<Map<String, @Nullable Object>>() {}));
     }
 
     static List<VersionBatch> allIn(History history) {
-        return history.nemesis(NemesisEvent.Foreign.class)
-                .filter(event -> event.f().equals(EVENT))
+        return OwnEvent.VERSION_BATCH
+                .streamIn(history)
                 .map(event -> Anomaly.JSON.convertValue(event.value(), VersionBatch.class))
                 .toList();
     }

@@ -7,7 +7,7 @@ import dev.ordeal.applicationchecks.serial.SerialCheck;
 import dev.ordeal.checker.Judge;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.bounds.Bounds;
-import dev.ordeal.checker.events.EpisodeRecord;
+import dev.ordeal.checker.history.OwnEvent;
 import dev.ordeal.results.record.Folders;
 import dev.ordeal.results.record.RecordDigests;
 import dev.ordeal.results.record.RunDirectory;
@@ -125,7 +125,7 @@ public final class SharedRecord implements AutoCloseable {
         }
         JsonNode event = StoredJson.JSON.readTree(line);
         if (event.path("process").asText().equals("nemesis")
-                && event.path("f").asText().equals(EpisodeRecord.EVENT)
+                && event.path("f").asText().equals(OwnEvent.EPISODE.f())
                 && event.path("value") instanceof ObjectNode episode) {
             episode.put("purpose", episodes.get(episode.path("number").asInt()).purpose());
             return event.toString();

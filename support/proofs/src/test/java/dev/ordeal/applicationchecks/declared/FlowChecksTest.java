@@ -6,6 +6,7 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.HistoryInMemory;
 import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.OwnEvent;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.checker.history.StrikeEffects;
@@ -157,10 +158,8 @@ class FlowChecksTest {
             }
             String outcome = Map.of(200, "ok", 409, "refused").getOrDefault(flow.status, "unknown");
             requests.add(request(2, 1, outcome, flow.status, Map.of()));
-            return new NemesisEvent.Foreign(
-                    time,
-                    "flow",
-                    Map.of("process", process, "operation", "buy", "requests", requests));
+            return OwnEvent.FLOW.at(
+                    time, Map.of("process", process, "operation", "buy", "requests", requests));
         }
 
         private static Map<String, Object> request(

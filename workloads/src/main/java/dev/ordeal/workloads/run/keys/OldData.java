@@ -4,7 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.history.History;
-import dev.ordeal.checker.history.NemesisEvent;
+import dev.ordeal.checker.history.OwnEvent;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.workloads.plan.LoadPlan;
@@ -48,9 +48,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// No check is weakened by that: the history always begins with keys that are empty, or with writes that it contains.
 public final class OldData {
-    /// The `f` of the event that says what the run has done about old data.
-    private static final String EVENT = "old-data";
-
     /// The field of that event which says that the keys may still have old data.
     private static final String IS_UNKNOWN = "unknown";
 
@@ -98,16 +95,17 @@ public final class OldData {
 
     /// The sentence in which a recorded run says what it has done about old data.
     public static Optional<String> noteIn(History history) {
-        return history.nemesis(NemesisEvent.Foreign.class)
-                .filter(event -> event.f().equals(EVENT))
+        return OwnEvent.OLD_DATA
+                .streamIn(history)
                 .map(event -> String.valueOf(event.value().get("sentence")))
                 .findFirst();
     }
 
     /// Finds the bound of a recorded run that could not rule out old data, which may stand in for data that the run has lost.
     public static Optional<Bound> findBound(History history) {
-        return history.nemesis(NemesisEvent.Foreign.class)
-                .filter(event -> event.f().equals(EVENT) && event.value().containsKey(IS_UNKNOWN))
+        return OwnEvent.OLD_DATA
+                .streamIn(history)
+                .filter(event -> event.value().containsKey(IS_UNKNOWN))
                 .map(event ->
                         Bound.Kind.OLD_DATA.saying(String.valueOf(event.value().get("sentence"))))
                 .findFirst();
@@ -414,6 +412,6 @@ public final class OldData {
 
     private void record(String sentence, Map<String, @Nullable Object> fields) {
         note = sentence;
-        recorder.add(now -> new NemesisEvent.Foreign(now, EVENT, fields));
+        recorder.add(now -> OwnEvent.OLD_DATA.at(now, fields));
     }
 }

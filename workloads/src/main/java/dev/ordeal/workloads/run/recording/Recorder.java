@@ -7,6 +7,7 @@ import dev.ordeal.checker.history.HistoryLog;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.NemesisEvent.Direction;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
+import dev.ordeal.checker.history.OwnEvent;
 import dev.ordeal.checker.history.Responses;
 import dev.ordeal.checker.history.Result;
 import dev.ordeal.checker.history.RunPhase;
@@ -31,7 +32,6 @@ import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.InjectionEffects;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Upgrade;
-import dev.ordeal.nemesis.system.ClientSessions;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.run.recording.DraftHistory.Part;
@@ -346,7 +346,7 @@ public final class Recorder {
     /// The requests of an open operation.
     public void recordFlow(Map<String, @Nullable Object> requests) {
         if (recordsOperations) {
-            add(now -> new NemesisEvent.Foreign(now, ClientSessions.FLOW, requests));
+            add(now -> OwnEvent.FLOW.at(now, requests));
         }
     }
 
