@@ -1,5 +1,7 @@
 package dev.ordeal.nemesis.cluster;
 
+import static dev.ordeal.checker.history.Nanos.MILLI;
+
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Injection;
@@ -24,8 +26,6 @@ public record LinkTrouble(
         double repeated,
         Map<NodeId, Double> reset,
         Set<Link> unreachable) {
-    private static final long MILLI = 1_000_000;
-
     /// The weakest form of each impairment.
     private static final long MIN_SLOW_NANOS = 20 * MILLI;
 

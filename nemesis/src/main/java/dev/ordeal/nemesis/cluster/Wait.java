@@ -1,5 +1,7 @@
 package dev.ordeal.nemesis.cluster;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
+
 /// Something that a run waits for, as its progress line names it. All times are those of the [Scheduler].
 ///
 /// @param what follows the words "waiting for"
@@ -7,8 +9,6 @@ package dev.ordeal.nemesis.cluster;
 /// @param extendedUntilNanos the same if starting nodes keep writing files
 public record Wait(String what, long sinceNanos, long untilNanos, long extendedUntilNanos) {
     public static final long NO_LIMIT = Long.MAX_VALUE;
-
-    private static final long SECOND = 1_000_000_000L;
 
     public Wait(String what, long sinceNanos, long untilNanos) {
         this(what, sinceNanos, untilNanos, untilNanos);

@@ -1,5 +1,7 @@
 package dev.ordeal.nemesis.sim;
 
+import static dev.ordeal.checker.history.Nanos.MILLI;
+
 import dev.ordeal.nemesis.Delivery;
 import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
@@ -21,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /// The links between the nodes. Messages take time, and may be lost or repeated, as the [Conditions] and the injections say.
 final class Network {
-    private static final long MILLI = 1_000_000;
-
     /// The average delay of a message under the strongest reordering.
     private static final long REORDERED_NANOS = 100 * MILLI;
 

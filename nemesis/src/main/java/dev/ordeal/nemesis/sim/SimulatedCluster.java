@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.sim;
 
+import static dev.ordeal.checker.history.Nanos.MILLI;
 import static java.util.stream.Collectors.joining;
 
 import dev.ordeal.checker.history.NemesisEvent;
@@ -75,8 +76,6 @@ public final class SimulatedCluster implements Cluster {
 
     /// The number of messages that a probe sends over an open link, because some are lost.
     private static final int PROBES = 20;
-
-    private static final long MILLI = 1_000_000;
 
     /// A probe of the members takes no time.
     private static final Administrator.Timeouts TIMEOUTS =

@@ -1,5 +1,9 @@
 package dev.ordeal.nemesis.simulated;
 
+import static dev.ordeal.checker.history.Nanos.MICRO;
+import static dev.ordeal.checker.history.Nanos.MILLI;
+import static dev.ordeal.checker.history.Nanos.SECOND;
+
 import java.util.random.RandomGenerator;
 
 /// The conditions of a simulated cluster: its network, disks and clocks, and the settings of its nodes.
@@ -24,9 +28,6 @@ public record Conditions(
         double drift,
         long tickNanos,
         Tuning tuning) {
-    private static final long MICRO = 1_000;
-    private static final long MILLI = 1_000_000;
-    private static final long SECOND = 1_000_000_000;
     private static final double MAX_STRAGGLERS = 0.03;
 
     /// @throws IllegalArgumentException in one line, if a figure is not in its range

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.virtual;
 
+import static dev.ordeal.checker.history.Nanos.MILLI;
 import static java.util.stream.Collectors.toSet;
 
 import dev.ordeal.nemesis.Link;
@@ -24,8 +25,6 @@ import java.util.SplittableRandom;
 
 /// Injects faults of single messages into the simulated network, and counts what they hit.
 final class VirtualMessages implements MessageControl {
-    private static final long MILLI = 1_000_000;
-
     /// Linux retransmits a segment after 200 ms at the earliest, and doubles that each time.
     private static final long MIN_RETRANSMISSION_NANOS = 200 * MILLI;
 

@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.plan;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
+
 import dev.ordeal.nemesis.cluster.Wait;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Strike;
@@ -9,8 +11,6 @@ import java.util.List;
 
 /// Estimates how long the run of a plan takes, if the system starts as fast as it says and fails over within seconds.
 public final class ExpectedTime {
-    private static final long SECOND = 1_000_000_000L;
-
     /// What the probe of a held strike adds to it: mostly a failover.
     private static final long PROBE_NANOS = 2 * SECOND;
 

@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.plan;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
+
 import dev.ordeal.checker.reach.Gap;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.checker.reach.Obstacle;
@@ -22,8 +24,6 @@ import java.util.stream.Stream;
 /// @param strikes their times count from the beginning of the extension
 /// @param catchUpPlaces the indexes of those strikes after which a node must [catch up][ProbePlan#catchUpStrikes]
 public record Extension(List<Strike> strikes, long lengthNanos, List<Integer> catchUpPlaces) {
-    private static final long SECOND = 1_000_000_000L;
-
     /// The rest in each attempt, if the clients have missed answers. Otherwise it is always the first.
     private static final List<Long> REST_NANOS =
             List.of(2 * SECOND, 10 * SECOND, Reach.FAILOVER_NANOS + 2 * SECOND);

@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.plan;
 
+import static dev.ordeal.checker.history.Nanos.MILLI;
+
 import java.time.Duration;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +12,6 @@ import org.jspecify.annotations.Nullable;
 /// @param inTurn whether foreground strikes hit one node after the other instead of random ones
 /// @param chosen the durations that the user chose instead; null: the usual ones, scaled
 public record FaultPace(double lasting, double apart, boolean inTurn, @Nullable Chosen chosen) {
-    private static final long MILLI = 1_000_000L;
-
     public static final FaultPace USUAL = new FaultPace(1, 1);
 
     /// A planned gap of at least this length is meant for the cluster to recover: in real time, the next strike waits for that.

@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.plan;
 
+import static dev.ordeal.checker.history.Nanos.MILLI;
+
 import dev.ordeal.workloads.workload.Workload;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -17,8 +19,6 @@ import java.util.random.RandomGenerator;
 /// @param retried the percentage of operations that are repeated, if they are changes
 public record LoadVariant(Texts values, Texts keys, int keyCount, int retried) {
     public static final LoadVariant PLAIN = new LoadVariant(Texts.PLAIN, Texts.PLAIN, 0, 0);
-
-    private static final long MILLI = 1_000_000;
 
     private static final int MANY_KEYS = 3_000;
 

@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.plan;
 
+import static dev.ordeal.checker.history.Nanos.MILLI;
+
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.DiskFailure;
@@ -27,8 +29,6 @@ import java.util.random.RandomGenerator;
 /// The time for a restart is the estimate of the system, not a measurement, because a seed must give the same plan on
 /// every machine.
 final class RealTimeSpacing {
-    private static final long MILLI = 1_000_000L;
-
     private static final long MAX_GAP_NANOS = 1_250 * MILLI;
 
     /// What Docker, SSH, or the command that starts an attached node, adds to a restart.

@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.plan;
 
+import static dev.ordeal.checker.history.Nanos.MILLI;
+
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
@@ -37,8 +39,6 @@ import java.util.stream.Stream;
 /// Nodes that run in real time cannot keep up with that. At the usual pace, they get fewer strikes: see [RealTimeSpacing] and
 /// [ClockPairing].
 record StrikePlan(RunSpec spec, FaultPace pace) {
-    private static final long MILLI = 1_000_000L;
-
     /// The longest time before the first strike.
     private static final long QUIET_NANOS = 800 * MILLI;
 

@@ -1,5 +1,7 @@
 package dev.ordeal.cli.terminal;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
+
 import dev.ordeal.workloads.run.Progress;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,8 +13,6 @@ import java.util.regex.Pattern;
 /// Selects what a run prints for good while it lasts, so that a log does not have one line dozens of times. Lines count as the same if
 /// only their numbers differ.
 final class LogThrottle {
-    private static final long SECOND = 1_000_000_000L;
-
     /// The shortest time between two lines of progress.
     private static final long MIN_PAUSE_NANOS = 10 * SECOND;
 

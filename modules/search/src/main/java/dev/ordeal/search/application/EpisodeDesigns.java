@@ -1,5 +1,6 @@
 package dev.ordeal.search.application;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
 import static dev.ordeal.search.strategy.Window.MILLI;
 
 import dev.ordeal.nemesis.NodeId;
@@ -27,8 +28,6 @@ import java.util.stream.LongStream;
 
 /// Makes the episodes of one try, one for each [Experiment].
 public final class EpisodeDesigns {
-    private static final long SECOND = 1_000 * MILLI;
-
     /// For an event that comes after the answer. A job may wait for a poll.
     private static final long LATE_EVENT_NANOS = 12 * SECOND;
 

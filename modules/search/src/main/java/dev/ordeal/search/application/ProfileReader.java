@@ -1,7 +1,7 @@
 package dev.ordeal.search.application;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
 import static dev.ordeal.checker.history.Outcome.OK;
-import static dev.ordeal.search.strategy.Window.MILLI;
 
 import dev.ordeal.applicationchecks.serial.Purpose;
 import dev.ordeal.checker.events.EpisodeRecord;
@@ -33,8 +33,6 @@ import java.util.stream.Stream;
 
 /// Makes the [Profile] of a [Survey]. An event belongs to a kind of operation if two of its requests have caused it.
 final class ProfileReader {
-    private static final long SECOND = 1_000 * MILLI;
-
     /// Of a longer series of equal events, only these and the last one are in the first pass. The others are points if they may write
     /// to another service, or sync a file.
     static final int FIRST_OCCURRENCES = 8;

@@ -1,5 +1,6 @@
 package dev.ordeal.search.application;
 
+import static dev.ordeal.checker.history.Nanos.HOUR;
 import static dev.ordeal.search.strategy.Window.MILLI;
 import static dev.ordeal.search.strategy.Window.SECOND;
 
@@ -13,7 +14,6 @@ import java.util.List;
 /// @param timers the lengths of the programs' sleeps and timeouts, and of a failover
 public record TimeScale(List<Long> timers, long minNanos, long maxNanos) {
     private static final long BRIEF_NANOS = 50 * MILLI;
-    private static final long HOUR = 3_600 * SECOND;
 
     /// What one wait may cost. Prices are counts and not CPU time, so that a seed gives the same search everywhere.
     private static final long WAKE_UPS_PER_WAIT = 1_600;

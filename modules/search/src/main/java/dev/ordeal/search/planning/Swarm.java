@@ -1,5 +1,7 @@
 package dev.ordeal.search.planning;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
+
 import dev.ordeal.nemesis.cluster.DiskKind;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Control;
@@ -36,8 +38,6 @@ import java.util.TreeMap;
 
 /// Draws what a try has beside its strikes: its load, its settings, and the speed and kind of its machines.
 public final class Swarm {
-    private static final long SECOND = 1_000 * Window.MILLI;
-
     private static final int MOST_CLIENTS_OF_NODE = 16;
 
     /// Bursts pass over most of these, because they choose keys and kinds.

@@ -1,5 +1,7 @@
 package dev.ordeal.search.planning;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
+
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Upgrade;
@@ -13,8 +15,6 @@ import java.util.Optional;
 
 /// Gives the tries of a search with `--upgrade-from` their upgrades. Only the first survey runs on the new version alone.
 public final class UpgradePlans {
-    private static final long SECOND = 1_000_000_000L;
-
     /// Without listed comparisons, one try in so many has no other fault.
     private static final int TRIES_PER_PLAIN_UPGRADE = 3;
 

@@ -1,5 +1,7 @@
 package dev.ordeal.search.regression;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
+
 import dev.ordeal.checker.linear.Descriptions;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Strike;
@@ -18,8 +20,6 @@ import org.jspecify.annotations.Nullable;
 /// @param lengthsNanos the longest first
 /// @param unreached the shortest timer that is too long to wait for; null: none
 record LongFaults(List<Long> lengthsNanos, ProgramTimers.@Nullable Count unreached) {
-    private static final long SECOND = 1_000_000_000L;
-
     /// From arming a trigger to its event, if no run has shown that.
     static final long USUAL_DELAY_NANOS = SECOND;
 

@@ -1,5 +1,7 @@
 package dev.ordeal.search.serial;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
+
 import dev.ordeal.applicationchecks.serial.Purpose;
 import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.nemesis.fault.Strike;
@@ -20,8 +22,6 @@ import java.util.stream.Stream;
 ///
 /// @param settleNanos for how long after its request a job may begin
 record Holds(Services services, long settleNanos) {
-    private static final long SECOND = 1_000_000_000L;
-
     /// A hold ends with the other request, or when that has probably been waiting for a lock.
     private static final int REQUESTS_PER_HOLD = 4;
 

@@ -1,5 +1,8 @@
 package dev.ordeal.search.serial;
 
+import static dev.ordeal.checker.history.Nanos.MILLI;
+import static dev.ordeal.checker.history.Nanos.SECOND;
+
 import dev.ordeal.applicationchecks.serial.Purpose;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.AtService;
@@ -29,9 +32,6 @@ import org.jspecify.annotations.Nullable;
 /// @param allowed the faults that the search may inject
 /// @param settleNanos for how long after its request a job may begin
 record Interruptions(Services services, List<Fault> allowed, long settleNanos) {
-    private static final long MILLI = 1_000_000L;
-    private static final long SECOND = 1_000 * MILLI;
-
     /// Outlasts the quick retries of a driver.
     private static final long DOWN_NANOS = 10 * SECOND;
 

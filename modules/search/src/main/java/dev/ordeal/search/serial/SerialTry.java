@@ -1,5 +1,7 @@
 package dev.ordeal.search.serial;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
+
 import dev.ordeal.applicationchecks.serial.Purpose;
 import dev.ordeal.applicationchecks.serial.SerialCheck;
 import dev.ordeal.applicationchecks.serial.SerialKeys;
@@ -33,8 +35,6 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The references come before and after, so that a value that only depends on the time differs between them if it differs anywhere.
 final class SerialTry {
-    private static final long SECOND = 1_000_000_000L;
-
     /// For jobs that are repeated with a backoff, or picked up by a sweep. Their effects at stubs must come within their episode.
     private static final long AFTER_RETRY_NANOS = 60 * SECOND;
 

@@ -1,5 +1,7 @@
 package dev.ordeal.search.triage;
 
+import static dev.ordeal.checker.history.Nanos.MILLI;
+
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Arrival;
@@ -22,8 +24,6 @@ import java.util.stream.Stream;
 public final class ChanceShrinker {
     /// The tries of the given scenario before the search gives up, and those of the result.
     public static final int TRIES = 5;
-
-    private static final long MILLI = 1_000_000;
 
     /// Carries out scenarios, one after the other.
     interface Tries {

@@ -1,5 +1,7 @@
 package dev.ordeal.search.triage;
 
+import static dev.ordeal.checker.history.Nanos.MILLI;
+
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.nemesis.Delivery;
@@ -53,8 +55,6 @@ import java.util.stream.Stream;
 ///
 /// The same scenario and bounds give the same result on any number of cores, unless the search was stopped or ran out of time.
 final class Shrinker {
-    private static final long MILLI = 1_000_000;
-
     /// If a scenario has more strikes than this, its violation depends much on chance. Then strikes are left out with other seeds
     /// too.
     private static final int FEW_STRIKES = 3;

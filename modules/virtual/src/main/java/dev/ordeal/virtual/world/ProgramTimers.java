@@ -1,5 +1,8 @@
 package dev.ordeal.virtual.world;
 
+import static dev.ordeal.virtual.world.Nanos.MILLI;
+import static dev.ordeal.virtual.world.Nanos.SECOND;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,9 +10,6 @@ import java.util.Map;
 
 /// Counts the sleeps and timeouts of the watched programs. Counting changes nothing in a run.
 public final class ProgramTimers {
-    private static final long MILLI = 1_000_000;
-    private static final long SECOND = 1_000 * MILLI;
-
     /// A program reads its clock a little before it waits, and rounds to milliseconds.
     public static final long SLACK_NANOS = 2 * MILLI;
 

@@ -1,5 +1,6 @@
 package dev.ordeal.nemesis.cluster.live;
 
+import static dev.ordeal.checker.history.Nanos.MILLI;
 import static dev.ordeal.nemesis.system.NodeStatus.newestLeader;
 
 import dev.ordeal.checker.events.MemberRequest.Role;
@@ -35,8 +36,6 @@ import org.jspecify.annotations.Nullable;
 /// Acts as the operator of a cluster: it changes its members and its leader through the service's own calls. It repeats its requests until
 /// the members are as the injections in force require, because responses get lost and leaders change. It runs on the scheduler's thread.
 public final class Administrator {
-    private static final long MILLI = 1_000_000;
-
     /// The interval between two questions about the members.
     private static final long PACE_NANOS = 60 * MILLI;
 

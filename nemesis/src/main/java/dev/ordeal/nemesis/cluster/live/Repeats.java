@@ -1,5 +1,7 @@
 package dev.ordeal.nemesis.cluster.live;
 
+import static dev.ordeal.checker.history.Nanos.MILLI;
+
 import dev.ordeal.nemesis.client.Client;
 import dev.ordeal.nemesis.cluster.ProbeResult;
 import dev.ordeal.nemesis.cluster.RunThreads;
@@ -15,8 +17,6 @@ import java.util.random.RandomGenerator;
 /// session is never repeated, because it could open the session again after its end (docs/inside/decisions.md). All but the clients' calls runs on
 /// the scheduler's thread.
 final class Repeats {
-    private static final long MILLI = 1_000_000;
-
     /// How long a probe waits for the response to a copy, and then checks that no more copies are sent.
     private static final long PATIENCE_NANOS = 900 * MILLI;
 

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.run.clients;
 
+import static dev.ordeal.checker.history.Nanos.MILLI;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.reach.Reach;
@@ -15,8 +16,6 @@ import org.jspecify.annotations.Nullable;
 public final class RecoveryWait {
     /// The name of a [wait][#track] for the first answer after a strike.
     public static final String ANSWERS_AFTER_FAULT = "an answer after the fault";
-
-    private static final long MILLI = 1_000_000L;
 
     /// An answer is overdue after this time, unless the planned gap between the faults is longer.
     private static final long DUE_NANOS = 2_000 * MILLI;

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.run.episodes;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.applicationchecks.serial.Purpose;
@@ -28,8 +29,6 @@ import java.util.stream.IntStream;
 
 /// Carries out the [Episode]s of a plan, one after the other, and writes an [EpisodeRecord] for each.
 public final class EpisodeRunner {
-    private static final long SECOND = 1_000_000_000L;
-
     private static final long RECOVERY_LIMIT_NANOS = 120 * SECOND;
 
     /// For opening a key while no fault has struck.

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.run.episodes;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.nemesis.cluster.Cluster;
@@ -9,8 +10,6 @@ import java.util.concurrent.CompletableFuture;
 
 /// Notices a program that a fault has left in a busy loop. It may still do its work, but would make every later episode expensive.
 final class IdleCalls {
-    private static final long SECOND = 1_000_000_000L;
-
     /// Workers have no port that tells when they are ready, and would still be starting during the first episode.
     private static final int WARM_UP_SECONDS = 5;
 

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.run.load;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.Finding;
@@ -54,8 +55,6 @@ import org.jspecify.annotations.Nullable;
 /// The part of a run after its faults: waits until the cluster answers again, makes the final reads, and waits until
 /// the nodes agree. Each step has a time limit, after which the run goes on and the record shows what is missing.
 public final class Healing {
-    private static final long SECOND = 1_000_000_000L;
-
     /// The number of final reads of each key, if not every node must be read.
     private static final int FINAL_READS = 3;
 

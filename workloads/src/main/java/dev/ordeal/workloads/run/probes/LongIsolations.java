@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.run.probes;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.nemesis.cluster.Cluster;
@@ -21,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 ///
 /// The round in between meets a node that answers alone for a while, and then gives up. Only simulated runs can afford all this.
 final class LongIsolations {
-    private static final long SECOND = 1_000_000_000L;
     private static final long FURTHER_ROUND_NANOS = 8 * SECOND;
 
     /// The system calls of all programs that one long isolation may take. Unlike CPU time, their number is the same in each run.

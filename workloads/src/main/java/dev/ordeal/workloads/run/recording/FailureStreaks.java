@@ -1,5 +1,7 @@
 package dev.ordeal.workloads.run.recording;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
+
 import dev.ordeal.checker.history.Printable;
 import dev.ordeal.nemesis.client.Completion;
 import java.util.Comparator;
@@ -9,8 +11,6 @@ import java.util.TreeMap;
 
 /// Notices a kind of operation that keeps failing, so that the user sees its error while the run lasts.
 public final class FailureStreaks {
-    private static final long SECOND = 1_000_000_000L;
-
     /// A healthy cluster may fail operations for this long, as in its first election.
     private static final long WITHOUT_FAULT_NANOS = 4 * SECOND;
 

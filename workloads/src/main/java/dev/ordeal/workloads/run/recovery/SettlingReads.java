@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.run.recovery;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.bounds.Bounds;
@@ -32,7 +33,6 @@ import org.jspecify.annotations.Nullable;
 /// The final reads of registers, transactions and banks. It reads every key from every node, and reads a key again after growing pauses until it
 /// has settled or the time is over.
 public final class SettlingReads {
-    private static final long SECOND = 1_000_000_000L;
     private static final long FIRST_PAUSE_NANOS = SECOND / 4;
 
     /// If reads must not lag, different answers are a violation already. Waiting only shows whether a value is gone.

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.run.strikes;
 
+import static dev.ordeal.checker.history.Nanos.SECOND;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.ordeal.checker.history.History;
@@ -24,8 +25,6 @@ import org.jspecify.annotations.Nullable;
 /// Prolongs a load in real time while the run has [gaps][Gap]: it waits for missing answers, and strikes again.
 /// A run in simulated time starts over with a longer plan instead, so that its stored plan repeats it exactly.
 public final class Overtime {
-    private static final long SECOND = 1_000_000_000L;
-
     /// Enough for several slow failovers.
     private static final long MAX_NANOS = 180 * SECOND;
 

@@ -1,5 +1,6 @@
 package dev.ordeal.workloads.run.strikes;
 
+import static dev.ordeal.checker.history.Nanos.MILLI;
 import static dev.ordeal.checker.history.NemesisEvent.FaultSkipped.LOAD_OVER;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
@@ -44,8 +45,6 @@ import org.jspecify.annotations.Nullable;
 /// In real time, foreground strikes also wait for the cluster to recover: see [Bursts].
 /// On an [exact][Cluster#isExact] cluster no strike waits for another.
 public final class Strikes {
-    private static final long MILLI = 1_000_000L;
-
     /// The time limit for finding a leader, for strikes that need one.
     private static final long LEADER_BOUND = 1_000 * MILLI;
 

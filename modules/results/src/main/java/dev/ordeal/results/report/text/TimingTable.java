@@ -1,5 +1,6 @@
 package dev.ordeal.results.report.text;
 
+import static dev.ordeal.checker.history.Nanos.MILLI;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 
@@ -33,7 +34,6 @@ public final class TimingTable {
     private static final int NARROWEST = 13;
 
     private static final int TIME = 9;
-    private static final long MILLI = 1_000_000;
     private static final String GAP = "  ";
     private static final String LEGEND =
             "t: term. life: starts of the node so far. log: the last index on its disk. Times in seconds.";

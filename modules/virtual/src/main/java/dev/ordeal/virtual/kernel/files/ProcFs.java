@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel.files;
 
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_MONOTONIC;
 import static dev.ordeal.virtual.kernel.abi.Clock.CLOCK_REALTIME;
+import static dev.ordeal.virtual.world.Nanos.SECOND;
 
 import dev.ordeal.virtual.kernel.abi.Architecture;
 import dev.ordeal.virtual.kernel.host.Linux;
@@ -66,8 +67,6 @@ public final class ProcFs {
 
     private static final String VERSION = "#1 SMP";
     private static final int NAME_BYTES = 65;
-
-    private static final long SECOND = 1_000_000_000;
 
     private ProcFs() {}
 

@@ -1,10 +1,10 @@
 package dev.ordeal.virtual.kernel.host;
 
+import static dev.ordeal.virtual.world.Nanos.MINUTE;
+
 /// Bounds a loop in which the supervisor waits for the real kernel. It counts its own pauses and reads no clock, so a supervisor that was
 /// stopped for a while does not give up.
 public final class Waiting {
-    private static final long MINUTE = 60_000_000_000L;
-
     /// Nearly everything has happened after so many looks.
     private static final int QUICK_LOOKS = 100;
 

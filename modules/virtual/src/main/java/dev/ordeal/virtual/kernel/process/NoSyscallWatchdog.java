@@ -1,6 +1,7 @@
 package dev.ordeal.virtual.kernel.process;
 
 import static dev.ordeal.virtual.kernel.abi.Signal.SIGKILL;
+import static dev.ordeal.virtual.world.Nanos.SECOND;
 
 import dev.ordeal.virtual.kernel.abi.SystemCall;
 import dev.ordeal.virtual.kernel.host.Linux;
@@ -10,7 +11,6 @@ import dev.ordeal.virtual.kernel.host.Linux;
 final class NoSyscallWatchdog {
     static final int LOOK_MILLIS = 10;
 
-    private static final long SECOND = 1_000_000_000;
     private static final int SECONDS_BETWEEN_WORDS = 10;
     private static final int MOST_SECONDS = 120;
     private static final int MOST_COUNTING_SPINS = 20;

@@ -1,5 +1,8 @@
 package dev.ordeal.virtual.kernel.sockets;
 
+import static dev.ordeal.virtual.world.Nanos.MILLI;
+import static dev.ordeal.virtual.world.Nanos.SECOND;
+
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -9,9 +12,6 @@ import java.util.Map;
 
 /// The values that a program has given to the options of one socket.
 final class SocketOptions {
-    private static final long SECOND = 1_000_000_000L;
-    private static final long MILLISECOND = 1_000_000L;
-
     private final Map<SocketOption, byte[]> values = new EnumMap<>(SocketOption.class);
 
     /// Numbers as a program has them in its memory.
@@ -89,7 +89,7 @@ final class SocketOptions {
 
     /// How long sent bytes may stay without an answer; 0: as long as usual.
     long unansweredNanos() {
-        return number(SocketOption.TCP_USER_TIMEOUT) * MILLISECOND;
+        return number(SocketOption.TCP_USER_TIMEOUT) * MILLI;
     }
 
     /// After how long a silence the last probe has failed; 0: none is sent.

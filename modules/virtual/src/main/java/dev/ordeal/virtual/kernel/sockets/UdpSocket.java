@@ -18,6 +18,7 @@ import static dev.ordeal.virtual.kernel.abi.Sockets.IPV6_HOPLIMIT;
 import static dev.ordeal.virtual.kernel.abi.Sockets.IPV6_PKTINFO;
 import static dev.ordeal.virtual.kernel.abi.Sockets.MSG_PEEK;
 import static dev.ordeal.virtual.kernel.abi.Sockets.SOCK_DGRAM;
+import static dev.ordeal.virtual.world.Nanos.SECOND;
 
 import dev.ordeal.virtual.kernel.abi.Errno;
 import dev.ordeal.virtual.kernel.abi.Result;
@@ -40,8 +41,6 @@ import org.jspecify.annotations.Nullable;
 
 /// A UDP socket, on the simulated network.
 final class UdpSocket extends Socket {
-
-    private static final long SECOND = 1_000_000_000L;
 
     private final Host host;
     private final Datagrams packets;
