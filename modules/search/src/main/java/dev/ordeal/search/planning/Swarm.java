@@ -140,8 +140,10 @@ public final class Swarm {
     }
 
     /// Draws a round with more operations.
-    public Candidate drawBusyRound(int nodes, long electionNanos, Rng rng) {
-        return draw(Extent.OF_BUSY_ROUND, nodes, electionNanos, OptionalInt.empty(), rng);
+    ///
+    /// @param keys empty: a few
+    public Candidate drawBusyRound(int nodes, long electionNanos, OptionalInt keys, Rng rng) {
+        return draw(Extent.OF_BUSY_ROUND, nodes, electionNanos, keys, rng);
     }
 
     /// Its load is twice as long as it runs, so that it has room for new tails.

@@ -210,7 +210,7 @@ record PassPlans(Space space, Swarm swarm, PassRounds rounds) {
                 .forEach((name, values) ->
                         settings.put(
                                 name,
-                                CatchUpPlanner.findSmallest(values)
+                                CatchUpRounds.findSmallest(values)
                                         .filter(value -> Compaction.NAMES.matcher(name).find())
                                         .orElse(values.getFirst())));
         return settings;

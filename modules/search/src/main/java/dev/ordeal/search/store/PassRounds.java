@@ -41,6 +41,9 @@ record PassRounds(
     /// Enough operations that some writes succeed even if only the leader serves.
     static final int FEW_OPERATIONS = 30;
 
+    /// The highest rate of operations, per time of an election.
+    private static final int MAX_WRITES_PER_ELECTION_TIME = 150;
+
     /// The number of seeds that are tried for one that makes a strike hit a given node.
     private static final int MAX_SEEDS = 100;
 
@@ -175,11 +178,7 @@ record PassRounds(
                     case RESTART -> MILLI;
                     case ELECTION, TRUNCATION -> failoverNanos();
                     case SNAPSHOT, TRANSFER ->
-                            electionNanos
-                                    * Math.max(
-                                            3,
-                                            operations
-                                                    / CatchUpPlanner.MAX_WRITES_PER_ELECTION_TIME);
+                            electionNanos * Math.max(3, operations / MAX_WRITES_PER_ELECTION_TIME);
                 };
         findCause(activity)
                 .map(fault -> new Strike(0, 0, causeNanos, fault, rng.seed()))

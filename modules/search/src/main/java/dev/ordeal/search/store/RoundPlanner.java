@@ -1,11 +1,11 @@
 package dev.ordeal.search.store;
 
+import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.client.Operation;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Chore;
 import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.nemesis.fault.Strike;
-import dev.ordeal.nemesis.fault.Takeover;
 import dev.ordeal.nemesis.system.OwnLoad;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.coverage.Candidate;
@@ -23,7 +23,9 @@ import dev.ordeal.search.strategy.RestartBudget;
 import dev.ordeal.search.strategy.Weights;
 import dev.ordeal.search.strategy.Window;
 import dev.ordeal.workloads.plan.Arrival;
+import dev.ordeal.workloads.plan.ExamPlan;
 import dev.ordeal.workloads.plan.RunSpec;
+import dev.ordeal.workloads.plan.Scenario;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -52,7 +54,8 @@ final class RoundPlanner {
     private static final int MAX_READS_OF_EARLIER_KEYS = 12;
 
     private final Swarm swarm;
-    private final CatchUpPlanner catchUp;
+    private final StateSizes sizes;
+    private final CatchUpRounds catchUp;
 
     /// That of the survey; null if the start is cheap.
     private @Nullable StartCost start;
@@ -60,8 +63,9 @@ final class RoundPlanner {
     /// The calls in a virtual second of each try so far, in ascending order.
     private final List<Long> callRates = new ArrayList<>();
 
-    RoundPlanner(Swarm swarm, CatchUpPlanner catchUp) {
+    RoundPlanner(Swarm swarm, StateSizes sizes, CatchUpRounds catchUp) {
         this.swarm = swarm;
+        this.sizes = sizes;
         this.catchUp = catchUp;
     }
 
@@ -112,32 +116,65 @@ final class RoundPlanner {
                         1L,
                         isStartExpensive() ? MAX_ROUNDS : rng.between(2, MAX_CHEAP_ROUNDS));
         long maxLoadNanos = isStartExpensive() ? computeMaxLoadNanos() : Long.MAX_VALUE;
-        boolean mayCatchUp =
-                nodes >= 3 && CatchUpPlanner.isPossibleIn(space) && !catchUp.seemsFutile();
+        boolean mayCatchUp = nodes >= 3 && CatchUpRounds.arePossibleIn(space);
         List<Candidate> rounds = new ArrayList<>();
         List<Window> windows = new ArrayList<>();
         List<Strike> strikes = new ArrayList<>();
         long fromNanos = 0;
+        NodeId laggard;
         do {
-            boolean isBusy = mayCatchUp && rng.percent(Weights.CATCH_UP_ROUNDS_PERCENT);
+            // The exam shows a transfer that hangs, unless an election of a later round cures it.
+            int catchUpPercent =
+                    rounds.size() + 1 == maxRounds
+                            ? Weights.CATCH_UP_LAST_ROUNDS_PERCENT
+                            : Weights.CATCH_UP_ROUNDS_PERCENT;
+            boolean isBusy = mayCatchUp && rng.percent(catchUpPercent);
             rounds.add(
                     isBusy
-                            ? swarm.drawBusyRound(nodes, electionNanos, rng)
+                            ? swarm.drawBusyRound(
+                                    nodes,
+                                    electionNanos,
+                                    sizes.drawKeys(Weights.CATCH_UP_MANY_KEYS_PERCENT, rng),
+                                    rng)
                             : swarm.drawRound(nodes, electionNanos, rng));
             Window window = budget.narrow(window(draws, rounds, fromNanos, electionNanos, rng));
             windows.add(window);
-            boolean hasTransfer = isBusy && CatchUpStrikes.canUse(window.spec().faults());
-            strikes.addAll(
-                    budget.spend(
-                            within(
-                                    window,
-                                    hasTransfer ? drawTransfer(window) : drawDenseFaults(window)),
-                            nodes));
+            laggard =
+                    isBusy && CatchUpStrikes.canUse(window.spec().faults())
+                            ? rng.oneOf(window.spec().services().nodes())
+                            : null;
+            List<Strike> ofRound =
+                    laggard == null
+                            ? drawDenseFaults(window)
+                            : catchUp.drawStrikes(window, laggard);
+            strikes.addAll(budget.spend(within(window, ofRound), nodes));
             // Most reactions never come, so they are not paid from the budget.
             strikes.addAll(within(window, new Reactions(window).draw(draws.corpus())));
             fromNanos = window.toNanos() + recoveryNanos;
         } while (rounds.size() < maxRounds && fromNanos < maxLoadNanos);
-        Candidate load = swarm.joined(rounds, recoveryNanos, catchUp.drawSettings(rng), rng);
+        Candidate load =
+                swarm.joined(
+                        rounds,
+                        recoveryNanos,
+                        CatchUpRounds.drawSettings(space.system(), rng),
+                        rng);
+        List<Arrival> arrivals = planArrivals(load, windows, strikes, recoveryNanos, rng);
+        Scenario plan =
+                sizes.withDrawnValueSize(
+                        load.whole().withArrivals(arrivals), Weights.LONG_VALUES_PERCENT, rng);
+        ExamPlan exam =
+                laggard == null ? null : ExamPlan.of(laggard, space.faults(nodes)).orElse(null);
+        return new Candidate(plan.withExam(exam), load.endNanos())
+                .continued(0, strikes, load.endNanos());
+    }
+
+    /// Plans the operations of all rounds, some of them in bursts around the strikes, and the reads in the pauses between them.
+    private static List<Arrival> planArrivals(
+            Candidate load,
+            List<Window> windows,
+            List<Strike> strikes,
+            long recoveryNanos,
+            Rng rng) {
         List<Arrival> arrivals = new ArrayList<>();
         List<Arrival> own = List.of();
         for (Window window : windows) {
@@ -156,8 +193,7 @@ final class RoundPlanner {
         arrivals.addAll(arrivals(load, load.endNanos(), Long.MAX_VALUE)); // For new tails.
         // A burst at the very beginning of a round may overtake the last reads of the pause.
         arrivals.sort(Comparator.comparingLong(Arrival::atNanos));
-        return new Candidate(load.whole().withArrivals(arrivals), load.endNanos())
-                .continued(0, strikes, load.endNanos());
+        return arrivals;
     }
 
     /// Plans reads of the keys that a round has written most recently, for the pause after it. A lost write then shows in that pause, and not
@@ -186,20 +222,6 @@ final class RoundPlanner {
                             fromNanos + i * (toNanos - fromNanos) / count, slot, reads.get(key)));
         }
         return arrivals;
-    }
-
-    /// Keeps a node away for the first part of a busy round, and strikes while it catches up.
-    private List<Strike> drawTransfer(Window window) {
-        long nanos = window.toNanos() - window.fromNanos();
-        Takeover times =
-                new Takeover(window.rng().between(nanos / 3, nanos / 2), nanos, nanos, nanos);
-        return new CatchUpStrikes(
-                        window,
-                        times,
-                        /* earlierAbsence= */ 0,
-                        catchUp.drawTransferEvents(window.rng()),
-                        /* mayLoseNode= */ false)
-                .drawTransfer();
     }
 
     private static List<Strike> drawDenseFaults(Window window) {

@@ -6,12 +6,10 @@ import dev.ordeal.search.coverage.Candidate;
 import dev.ordeal.search.planning.Observation;
 import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.planning.Swarm;
-import dev.ordeal.search.strategy.Weights;
 import dev.ordeal.search.strategy.Window;
 import dev.ordeal.workloads.plan.Scenario;
 import dev.ordeal.workloads.session.ExitCode;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -147,30 +145,12 @@ final class StateSizes {
                 : plan;
     }
 
-    /// Draws the length of the values for a try in which a node must catch up; 0: short ones. Snapshots are often sent in chunks of a
-    /// megabyte, so the longest values are drawn most.
-    int drawValueBytesOfLargeState(Rng rng) {
-        if (valueSizes.isEmpty() || !rng.percent(Weights.CATCH_UP_LONG_VALUES_PERCENT)) {
-            return 0;
-        }
-        return rng.percent(Weights.CATCH_UP_LONGEST_VALUES_PERCENT)
-                ? Collections.max(valueSizes)
-                : rng.oneOf(valueSizes);
-    }
-
-    int drawKeysOfLargeState(Rng rng) {
-        return (int)
-                (takesManyKeys && rng.percent(Weights.CATCH_UP_MANY_KEYS_PERCENT)
-                        ? rng.between(40, MAX_DRAWN_KEYS)
-                        : rng.between(12, 36));
-    }
-
     /// The number of operations with such values that a try can afford.
-    static long computeMaxOperations(int valueBytes) {
+    private static long computeMaxOperations(int valueBytes) {
         return MAX_BYTES_OF_TRY / Math.max(1, valueBytes);
     }
 
-    static Scenario withValueSize(Scenario plan, int bytes) {
+    private static Scenario withValueSize(Scenario plan, int bytes) {
         return plan.withRules(plan.rules().withValueBytes(bytes));
     }
 }

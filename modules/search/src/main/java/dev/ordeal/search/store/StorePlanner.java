@@ -3,6 +3,7 @@ package dev.ordeal.search.store;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.system.Compaction;
 import dev.ordeal.nemesis.system.Explorable;
 import dev.ordeal.results.night.Signature;
 import dev.ordeal.search.Rng;
@@ -46,9 +47,9 @@ public final class StorePlanner implements TryPlanner {
     private final Surveys surveys;
     private final RoundPlanner rounds;
     private final StateSizes sizes;
-    private final CatchUpPlanner catchUp;
+    private final CatchUpRounds catchUp = new CatchUpRounds();
     private final ProbedTries probed;
-    private final MajorityTries majorities;
+    private final MemberTries members;
     private final PreemptionTries preemptions;
     private final WorkShares shares = new WorkShares();
     private final List<TryGroup> leftOut =
@@ -67,6 +68,7 @@ public final class StorePlanner implements TryPlanner {
 
     private StrikeDraws draws;
     private boolean leavesOutRestarts;
+    private boolean hasMemberTries;
 
     /// @param kept the surveys of an earlier search of the same programs, which are not repeated
     public StorePlanner(
@@ -78,10 +80,9 @@ public final class StorePlanner implements TryPlanner {
         surveyPlans = new SurveyPlans(space, swarm);
         surveys = new Surveys(space, surveyPlans, draws.events());
         sizes = new StateSizes(space, swarm);
-        catchUp = new CatchUpPlanner(space, swarm, sizes, draws.events());
-        rounds = new RoundPlanner(swarm, catchUp);
+        rounds = new RoundPlanner(swarm, sizes, catchUp);
         probed = new ProbedTries(swarm);
-        majorities = new MajorityTries(swarm);
+        members = new MemberTries(swarm);
         preemptions = new PreemptionTries(draws);
         for (StoreSurvey.Finished survey : kept) {
             learnSurvey(survey);
@@ -109,9 +110,9 @@ public final class StorePlanner implements TryPlanner {
             firstPass.beginGeneration();
         }
         int end = first + Math.clamp(first / 2, MIN_GENERATION, MAX_GENERATION);
-        boolean hasMajority = majorities.isPossibleIn(space, surveys);
+        hasMemberTries = members.arePossibleIn(space, surveys);
         do {
-            assign(selectKind(kinds.size(), first, hasMajority));
+            assign(selectKind(kinds.size(), first));
         } while (kinds.size() < end && !(kinds.getLast() instanceof TryKind.Survey));
         return kinds.size();
     }
@@ -124,7 +125,7 @@ public final class StorePlanner implements TryPlanner {
     /// Selects the kind of a try: one that is due, or else one of the group that is furthest behind its share.
     ///
     /// @param first the first try of its generation
-    private TryKind selectKind(int index, int first, boolean hasMajority) {
+    private TryKind selectKind(int index, int first) {
         if (space.around() != null) {
             return new TryKind.Variant();
         }
@@ -139,8 +140,7 @@ public final class StorePlanner implements TryPlanner {
         TryGroup group =
                 preemptions.takesAllTries()
                         ? TryGroup.PREEMPTIONS
-                        : shares.select(
-                                each -> leftOut.contains(each) ? 0 : weigh(each, hasMajority));
+                        : shares.select(each -> leftOut.contains(each) ? 0 : weigh(each));
         int number = shares.countAssigned(group);
         return switch (group) {
             case SURVEYS, PROBES, DRAWN -> surveyNodesOr(new TryKind.Drawn(number), index);
@@ -148,8 +148,7 @@ public final class StorePlanner implements TryPlanner {
             case FOLLOW_UPS -> new TryKind.FollowUp();
             case FIRST_PASS ->
                     new TryKind.Experiments(Objects.requireNonNull(firstPass).takeTasks());
-            case CATCH_UP -> new TryKind.CatchUp(number);
-            case MAJORITY -> new TryKind.Majority();
+            case MEMBERS -> new TryKind.Members();
             case PREEMPTIONS ->
                     surveys.findSurveyOfNodeCount(index)
                             .<TryKind>map(TryKind.Survey::new)
@@ -158,7 +157,7 @@ public final class StorePlanner implements TryPlanner {
     }
 
     /// Returns the share of the work that a group should have; 0 if it cannot have the next try.
-    private double weigh(TryGroup group, boolean hasMajority) {
+    private double weigh(TryGroup group) {
         boolean isPossible =
                 switch (group) {
                     case SURVEYS, PROBES -> false;
@@ -169,18 +168,12 @@ public final class StorePlanner implements TryPlanner {
                             firstPass != null
                                     && firstPass.hasTasks()
                                     && shares.staysWithinShare(group, 3);
-                    case CATCH_UP -> CatchUpPlanner.isPossibleIn(space);
-                    case MAJORITY -> hasMajority;
+                    case MEMBERS -> hasMemberTries;
                     case PREEMPTIONS ->
                             preemptions.isPossible()
                                     && shares.staysWithinShare(group, PreemptionTries.PARTS);
                 };
-        if (!isPossible) {
-            return 0;
-        }
-        return group == TryGroup.CATCH_UP && catchUp.seemsFutile()
-                ? group.percent / 4.0
-                : group.percent;
+        return isPossible ? group.percent : 0;
     }
 
     /// Makes a try the survey of the number of nodes that it draws, if that is new.
@@ -241,12 +234,9 @@ public final class StorePlanner implements TryPlanner {
                             slack.addIfAllowed(
                                     Objects.requireNonNull(firstPass).plan(tasks, rng),
                                     electionNanos);
-                    case TryKind.CatchUp(int number) ->
-                            slack.addDrawn(drawCatchUp(number, rng), electionNanos, rng);
-                    case TryKind.Majority _ ->
+                    case TryKind.Members _ ->
                             slack.addIfAllowed(
-                                    majorities.draw(space, nodes, electionNanos, rng),
-                                    electionNanos);
+                                    members.draw(space, nodes, electionNanos, rng), electionNanos);
                     case TryKind.Drawn(int number) -> drawnTries.drawOneRound(index, number, rng);
                     case TryKind.Reactive _ -> drawnTries.drawReactive(index, rng);
                     case TryKind.FollowUp _ -> drawnTries.drawFollowUp(rng);
@@ -261,17 +251,6 @@ public final class StorePlanner implements TryPlanner {
         return leavesOutRestarts ? removeRestarts(drawn) : drawn;
     }
 
-    private Candidate drawCatchUp(int number, Rng rng) {
-        int nodes = surveys.drawWorkingNodes(rng);
-        return catchUp.draw(
-                space,
-                nodes < 3 ? surveys.firstNodeCount() : nodes,
-                surveys.electionNanos(),
-                surveys.hadFailover(),
-                number,
-                rng);
-    }
-
     /// Removes the restarts that kept plans and rounds still have.
     private static Candidate removeRestarts(Candidate drawn) {
         List<Strike> others =
@@ -281,14 +260,14 @@ public final class StorePlanner implements TryPlanner {
         return new Candidate(drawn.whole().withStrikes(others), drawn.endNanos());
     }
 
-    /// The strikes of probes, and those that last until a failover, do not come at their planned times. Their rare events still get
+    /// The strikes of probes, and those that last until the cluster serves, do not come at their planned times. Their rare events still get
     /// reactions, and the next try that shows one is kept for it.
     @Override
     public boolean canContinue(int index) {
         return switch (kindOf(index)) {
             case TryKind.Survey _,
                     TryKind.Probed _,
-                    TryKind.Majority _,
+                    TryKind.Members _,
                     TryKind.Preempting _,
                     TryKind.Unknown _ ->
                     false;
@@ -297,8 +276,7 @@ public final class StorePlanner implements TryPlanner {
                     TryKind.Drawn _,
                     TryKind.Reactive _,
                     TryKind.FollowUp _,
-                    TryKind.Experiments _,
-                    TryKind.CatchUp _ ->
+                    TryKind.Experiments _ ->
                     true;
         };
     }
@@ -377,8 +355,13 @@ public final class StorePlanner implements TryPlanner {
     public void learn(int index, Observation seen) {
         TryKind kind = kindOf(index);
         Transfers transfers =
-                Objects.requireNonNullElse(seen.measurements().store().transfers(), Transfers.NONE);
-        catchUp.learn(kind instanceof TryKind.CatchUp, transfers.masked(surveys.selectMask(seen)));
+                Objects.requireNonNullElse(seen.measurements().store().transfers(), Transfers.NONE)
+                        .masked(surveys.selectMask(seen));
+        if (kind instanceof TryKind.Experiments || kind instanceof TryKind.Probed) {
+            catchUp.learn(transfers);
+        } else {
+            catchUp.learnFromDenseFaults(transfers);
+        }
         if (kind instanceof TryKind.Survey(var survey)) {
             learnSurvey(new StoreSurvey.Finished(survey, seen));
         } else {
@@ -427,16 +410,7 @@ public final class StorePlanner implements TryPlanner {
         leavesOutRestarts = true;
         space = space.withoutRestarts();
         draws = draws.in(space);
-        kinds.replaceAll(kind -> hasFaultsFor(kind) ? kind : new TryKind.Drawn(0));
         return true;
-    }
-
-    private boolean hasFaultsFor(TryKind kind) {
-        return switch (kind) {
-            case TryKind.CatchUp _ -> CatchUpPlanner.isPossibleIn(space);
-            case TryKind.Majority _ -> majorities.isPossibleIn(space, surveys);
-            default -> true;
-        };
     }
 
     @Override
@@ -445,7 +419,9 @@ public final class StorePlanner implements TryPlanner {
                 space,
                 experiments.account(),
                 tally.describeState(
-                        CatchUpPlanner.isPossibleIn(space) ? catchUp.advise() : "",
+                        CatchUpRounds.arePossibleIn(space)
+                                ? Compaction.adviseForSearch(space.system())
+                                : "",
                         sizes.describeAccepted(),
                         sizes.describeRefused()),
                 surveys.slack.describeBusiestThread(surveys.electionNanos()));

@@ -88,10 +88,6 @@ final class Surveys {
                 Rng.of(~space.base().seed(), index));
     }
 
-    int drawWorkingNodes(Rng rng) {
-        return drawAmong(working, rng);
-    }
-
     private int drawAmong(List<Integer> counts, Rng rng) {
         int usual = space.base().nodes();
         List<Integer> turns = new ArrayList<>(Weights.NODE_COUNTS);

@@ -10,15 +10,14 @@ enum TryGroup {
     SURVEYS(0, 1),
     PROBES(0, 4),
     DRAWN(13, 1),
-    REACTIVE(33, 3),
-    FOLLOW_UPS(17, 2),
+    REACTIVE(40, 3),
+    FOLLOW_UPS(18, 2),
     FIRST_PASS(25, 3),
-    CATCH_UP(8, 2),
-    MAJORITY(4, 3),
+    MEMBERS(4, 2),
     /// Only programs with native threads have these, in addition to the hundred percent.
     PREEMPTIONS(25, 2);
 
-    /// The system property with which a measurement leaves groups out, such as `first-pass,majority`. It is not for users.
+    /// The system property with which a measurement leaves groups out, such as `first-pass,probes`. It is not for users.
     static final String LEFT_OUT_PROPERTY = "ordeal.search.without";
 
     /// Its share of the work, if all groups are possible.
@@ -40,8 +39,7 @@ enum TryGroup {
             case TryKind.Reactive _ -> REACTIVE;
             case TryKind.FollowUp _ -> FOLLOW_UPS;
             case TryKind.Experiments _ -> FIRST_PASS;
-            case TryKind.CatchUp _ -> CATCH_UP;
-            case TryKind.Majority _ -> MAJORITY;
+            case TryKind.Members _ -> MEMBERS;
             case TryKind.Preempting _ -> PREEMPTIONS;
         };
     }

@@ -31,13 +31,8 @@ public sealed interface TryKind {
     /// It runs these experiments and surveys of the [FirstPass].
     record Experiments(List<PassTask> tasks) implements TryKind {}
 
-    /// It keeps a node away until that needs a snapshot: see [CatchUpPlanner].
-    ///
-    /// @param number counts the tries of this kind from 0
-    record CatchUp(int number) implements TryKind {}
-
-    /// It takes nodes away until the others serve: see [MajorityTries].
-    record Majority() implements TryKind {}
+    /// It tests transfers of leadership, and a smaller set of voters: see [MemberTries].
+    record Members() implements TryKind {}
 
     /// It preempts threads: see [dev.ordeal.search.planning.PreemptionTries].
     ///

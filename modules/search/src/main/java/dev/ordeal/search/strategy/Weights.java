@@ -27,7 +27,8 @@ public final class Weights {
     // RoundPlanner
     public static final int ROUNDS_WITH_RESTARTS_PERCENT = 85;
     public static final int QUICK_ROUNDS_PERCENT = 55;
-    public static final int CATCH_UP_ROUNDS_PERCENT = 20;
+    public static final int CATCH_UP_ROUNDS_PERCENT = 15;
+    public static final int CATCH_UP_LAST_ROUNDS_PERCENT = 45;
     public static final int ROUND_MEMBER_CHANGES_PERCENT = 40;
     public static final int ROUND_MIN_CRASH_PERCENT = 18;
     public static final int ROUND_MAX_CRASH_PERCENT = 30;
@@ -166,24 +167,15 @@ public final class Weights {
     public static final List<String> ROLLING_KINDS =
             List.of("kill", "kill", "kill", "partition", "pause");
 
-    // CatchUpPlanner and CatchUpStrikes
-    public static final int CATCH_UP_LONG_VALUES_PERCENT = 60;
-    public static final int CATCH_UP_LONGEST_VALUES_PERCENT = 35;
+    // CatchUpRounds and CatchUpStrikes
     public static final int CATCH_UP_MANY_KEYS_PERCENT = 55;
-    public static final int CATCH_UP_KEY_GROUPS_PERCENT = 80;
     public static final int CATCH_UP_SMALLEST_SETTING_PERCENT = 90;
-    public static final int CATCH_UP_WRITES_IN_TRANSFER_PERCENT = 40;
-    public static final int CATCH_UP_TWICE_PERCENT = 20;
     public static final int CATCH_UP_EMPTY_PERCENT = 50;
-    public static final int CATCH_UP_FOLLOWER_LOSS_PERCENT = 35;
-    public static final int CATCH_UP_LEADER_LOSS_PERCENT = 50;
     public static final int CATCH_UP_SENDER_PERCENT = 25;
     public static final int CATCH_UP_CALL_FAULT_PERCENT = 15;
     public static final int CATCH_UP_CRASH_IN_INSTALL_PERCENT = 35;
     public static final int CATCH_UP_MAX_CALLS_OF_INSTALL = 8;
     public static final int CATCH_UP_LATER_ATTEMPT_PERCENT = 50;
-    public static final int CATCH_UP_RESTART_PERCENT = 40;
-    public static final int CATCH_UP_EARLY_RESTART_PERCENT = 65;
     public static final int CATCH_UP_MEMBER_CHANGE_PERCENT = 25;
     public static final List<Integer> CATCH_UP_INTERRUPTION_COUNTS =
             List.of(0, 1, 1, 2, 2, 2, 3, 3);

@@ -75,7 +75,7 @@ public record Window(
         return replicas == null ? 0 : (replicas.nodes().size() - 1) / 2;
     }
 
-    long lengthNanos() {
+    public long lengthNanos() {
         return toNanos - fromNanos;
     }
 

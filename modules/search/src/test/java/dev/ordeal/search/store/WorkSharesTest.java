@@ -22,11 +22,10 @@ final class WorkSharesTest {
         }
 
         assertThat(work)
-                .hasSize(6)
+                .hasSize(5)
                 .allSatisfy((group, syscalls) ->
                         assertThat(syscalls / 100_000)
                                 .isBetween(group.percent - 1L, group.percent + 1L));
-        assertThat(TryGroup.REACTIVE.percent + TryGroup.FOLLOW_UPS.percent).isEqualTo(50);
     }
 
     @Test

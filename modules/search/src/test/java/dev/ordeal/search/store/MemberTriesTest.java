@@ -3,7 +3,6 @@ package dev.ordeal.search.store;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.nemesis.fault.Fault;
-import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.Specs;
 import dev.ordeal.search.Tolerance;
@@ -15,12 +14,10 @@ import dev.ordeal.workloads.plan.PlanJson;
 import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
-import java.util.List;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-final class MajorityTriesTest {
+final class MemberTriesTest {
     private static Space newSpace(String system, Set<Space.Part> fixed) {
         RunSpec spec = Specs.ofRegisters(system, 3);
         return new Space(
@@ -29,79 +26,55 @@ final class MajorityTriesTest {
 
     private static boolean isPossibleIn(Space space) {
         Swarm swarm = new Swarm(space);
-        return new MajorityTries(swarm)
-                .isPossibleIn(
+        return new MemberTries(swarm)
+                .arePossibleIn(
                         space,
                         new Surveys(space, new SurveyPlans(space, swarm), new EventCatalog()));
     }
 
     @Test
-    void onlyASystemThatPromisesServiceGetsThem() {
+    void onlyASystemWithMembersGetsThem() {
         assertThat(isPossibleIn(newSpace("etcd", Set.of()))).isTrue();
         assertThat(isPossibleIn(newSpace("etcd", Set.of(Space.Part.TIME)))).isFalse();
         assertThat(isPossibleIn(newSpace("redis", Set.of()))).isFalse();
     }
 
     @Test
-    void eachAbsenceMayOutlastTheLimitAndFollowsAnotherFault() {
-        Space space = newSpace("etcd", Set.of());
-        MajorityTries tries = new MajorityTries(new Swarm(space));
-
-        List<Scenario> plans =
-                IntStream.range(0, 10)
-                        .mapToObj(index ->
-                                tries.draw(space, 3, Window.SECOND, Rng.of(1, index)).scenario())
-                        .toList();
-
-        assertThat(plans)
-                .allMatch(Scenario::endsFaultsAtFailover)
-                .allMatch(plan -> PlanJson.read(PlanJson.write(plan)).equals(plan));
-        assertThat(plans.stream().flatMap(plan -> plan.strikes().stream()))
-                .filteredOn(strike -> strike.atNanos() == 3 * Window.SECOND)
-                .filteredOn(strike -> strike.durationNanos() > 60 * Window.SECOND)
-                .hasSize(50)
-                .extracting(Strike::fault)
-                .extracting(fault -> fault.text())
-                .contains("kill leader", "partition one")
-                .doesNotContain("kill all", "partition one-way");
-    }
-
-    @Test
-    void aSystemWithMembersThenGetsTransfersAndFewerVoters() {
+    void aTryHasTransfersAndThenFewerVoters() {
         Space space = newSpace("etcd", Set.of());
 
-        List<Strike> strikes =
-                new MajorityTries(new Swarm(space))
+        Scenario plan =
+                new MemberTries(new Swarm(space))
                         .draw(space, 5, Window.SECOND, Rng.of(1, 1))
-                        .scenario()
-                        .strikes();
+                        .scenario();
 
-        assertThat(strikes)
-                .filteredOn(strike -> strike.atNanos() > 3 * Window.SECOND)
+        assertThat(plan.endsFaultsAtFailover()).isTrue();
+        assertThat(PlanJson.read(PlanJson.write(plan))).isEqualTo(plan);
+        assertThat(plan.strikes())
                 .extracting(strike ->
                         strike.atNanos() / Window.MILLI
                                 + " "
                                 + strike.fault().variant().replace("all", "leader"))
                 .containsExactly(
-                        "3200 transfer",
-                        "3400 one",
-                        "3401 transfer",
-                        "3600 remove-one",
+                        "3000 transfer",
+                        "3200 one",
+                        "3201 transfer",
+                        "3400 remove-one",
+                        "3401 leader",
+                        "3401 leader",
+                        "3401 leader",
+                        "3401 leader",
+                        "3402 one",
+                        "3403 one",
+                        "3403 leader",
+                        "3600 demote",
                         "3601 leader",
                         "3601 leader",
                         "3601 leader",
                         "3601 leader",
                         "3602 one",
                         "3603 one",
-                        "3603 leader",
-                        "3800 demote",
-                        "3801 leader",
-                        "3801 leader",
-                        "3801 leader",
-                        "3801 leader",
-                        "3802 one",
-                        "3803 one",
-                        "3803 leader");
+                        "3603 leader");
     }
 
     @Test

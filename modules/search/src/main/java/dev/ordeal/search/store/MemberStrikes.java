@@ -2,6 +2,7 @@ package dev.ordeal.search.store;
 
 import static dev.ordeal.search.strategy.Window.MILLI;
 
+import dev.ordeal.checker.history.StrikeEffect;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Membership;
@@ -16,15 +17,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 
-/// Draws the strikes with which [a try for bare majorities][MajorityTries] tests transfers of leadership and a smaller set of voters.
+/// Draws the strikes of the [MemberTries].
 ///
 /// Such a try runs one strike after the other, each until the cluster serves. The planned times only say how they nest: a strike stays in
 /// force during those that are planned a few milliseconds after it.
 ///
 /// @param maxNanos how long a strike lasts if the cluster does not serve
-record MemberTrials(Space space, int nodeCount, long electionNanos, long maxNanos, Rng rng) {
+record MemberStrikes(Space space, int nodeCount, long electionNanos, long maxNanos, Rng rng) {
     /// A strike that is planned this much later than another begins after the end of that one.
-    static final long SPACING_NANOS = 200 * MILLI;
+    private static final long SPACING_NANOS = 200 * MILLI;
 
     private static final int ELECTIONS = 4;
 
@@ -108,13 +109,22 @@ record MemberTrials(Space space, int nodeCount, long electionNanos, long maxNano
     }
 
     private List<Fault> selectAbsences(String variant) {
-        return select(variant, MajorityTries::takesNodesAway);
+        return select(variant, MemberStrikes::takesNodesAway);
     }
 
     private List<Fault> selectCrashes(String variant) {
-        return select(
-                variant,
-                course -> MajorityTries.takesNodesAway(course) && course.effects().crashes());
+        return select(variant, course -> takesNodesAway(course) && course.effects().crashes());
+    }
+
+    /// Whether it cuts nodes off, pauses them, or crashes them. Steps are left out, because they cannot overlap other strikes.
+    private static boolean takesNodesAway(SteadyCourse course) {
+        return !course.injection().hasSteps()
+                && course.effects()
+                        .hasOnly(
+                                StrikeEffect.CUTS_LINKS,
+                                StrikeEffect.PAUSES,
+                                StrikeEffect.KILLS,
+                                StrikeEffect.LOSES_UNSYNCED_DATA);
     }
 
     private List<Fault> select(String variant, Predicate<SteadyCourse> isWanted) {
