@@ -8,6 +8,7 @@ import dev.ordeal.cli.terminal.Clusters;
 import dev.ordeal.cli.terminal.Durations;
 import dev.ordeal.cli.terminal.VerboseOption;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.workload.Workload;
@@ -81,6 +82,16 @@ final class CommandLineTest {
                     .as("a line for it in the description of WORKLOAD, in RunCommand")
                     .containsPattern(" " + workload.name() + "(, [a-z-]+)*: ");
         }
+    }
+
+    @Test
+    void completeHelpOfRunExplainsEveryKindOfFault() {
+        assertThat(ordeal("help", "--all", "run")).isZero();
+        List<String> firstWords =
+                out.toString().lines().map(line -> line.strip().split("[: ]", 2)[0]).toList();
+        assertThat(firstWords)
+                .as("a line for each kind in the description of --faults, in RunCommand")
+                .containsAll(Faults.kinds());
     }
 
     @Test

@@ -19,11 +19,36 @@ final class InjectionEffectsTest {
     private static final List<NodeId> NODES = NodeId.first(5);
     private static final Optional<NodeId> LEADER = Optional.of(NODES.get(1));
 
+    /// The kinds of 0.7.0, whose records have no effects. A newer kind needs no migration.
+    private static final List<String> OLD_KINDS =
+            List.of(
+                    "partition",
+                    "kill",
+                    "pause",
+                    "power",
+                    "network",
+                    "disk",
+                    "clock",
+                    "membership",
+                    "election-storm",
+                    "gc-pause",
+                    "rolling-laggard",
+                    "replacement",
+                    "stop",
+                    "tcp",
+                    "file",
+                    "wipe",
+                    "swizzle",
+                    "starve",
+                    "hold",
+                    "fail");
+
     @Test
     void anOldRecordGetsTheEffectsThatItsFaultHasToday() {
         List<Fault> faults = new ArrayList<>(Faults.all());
         faults.addAll(Faults.ofSearch());
-        faults.remove(CallFault.PREEMPT); // No old record has it.
+        faults.removeIf(fault -> !OLD_KINDS.contains(fault.kind()));
+        assertThat(faults).extracting(Fault::kind).hasSameElementsAs(OLD_KINDS);
         faults.addAll(OutsideFault.all());
         faults.addAll(Faults.parse("network:slow:100ms,network:lossy:5%,network:slow:n2,kill:n2"));
         faults.add(new Chore("compact"));
