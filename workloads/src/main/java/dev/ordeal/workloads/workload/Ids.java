@@ -22,6 +22,11 @@ public record Ids() implements OwnWorkload {
     }
 
     @Override
+    public Optional<KeyLifetime> keyLifetime() {
+        return Optional.empty();
+    }
+
+    @Override
     public String key(int number) {
         return "ids" + number;
     }

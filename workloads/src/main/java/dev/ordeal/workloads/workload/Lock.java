@@ -32,6 +32,11 @@ public record Lock() implements OwnWorkload {
     }
 
     @Override
+    public Optional<KeyLifetime> keyLifetime() {
+        return Optional.empty();
+    }
+
+    @Override
     public String key(int number) {
         return "lock" + number;
     }

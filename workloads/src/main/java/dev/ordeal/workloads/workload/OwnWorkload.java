@@ -25,10 +25,9 @@ interface OwnWorkload extends Workload, Mistakes.Named {
 
     Traits traits();
 
-    /// Empty if a long history on one key neither weakens the check nor lengthens the answers.
-    default Optional<KeyLifetime> keyLifetime() {
-        return Optional.empty();
-    }
+    /// Says when a key retires. If this is empty, a run uses only the keys of its load, and so do its probes. That is right only if no
+    /// operation can hide what a probe has left, and a long history on one key neither weakens the check nor lengthens the answers.
+    Optional<KeyLifetime> keyLifetime();
 
     /// Overwrites a key, and reads it at every node.
     @Override
