@@ -1,6 +1,7 @@
 package dev.ordeal.workloads.execute;
 
 import dev.ordeal.nemesis.cluster.ClusterSpec;
+import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.workloads.plan.Patience;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.concurrent.atomic.DoubleAccumulator;
@@ -24,6 +25,9 @@ final class CpuLimit extends CpuWatch {
     /// Whether the JVM has loaded the tool already, which stalls its first run.
     private final boolean isWarm;
 
+    /// Whether the simulation reads and patches the code of the nodes. That stalls the run of a large program for some seconds.
+    private final boolean patchesCode;
+
     private double maxStallSeconds;
     private final double maxSeconds;
 
@@ -40,6 +44,7 @@ final class CpuLimit extends CpuWatch {
     private CpuLimit(SimulatedJvm jvm, Scenario plan) {
         super(jvm);
         isWarm = !jvm.isNew();
+        patchesCode = plan.plan().needs(Control.PREEMPT);
         long timeoutSeconds =
                 Math.max(
                         plan.rules().waits().startTimeout().toSeconds(),
@@ -70,13 +75,15 @@ final class CpuLimit extends CpuWatch {
             jvm.kill();
             return;
         }
-        maxStallSeconds = Math.min(maxStallSeconds, 3 + 3 * HEALTHY_STALL_SECONDS.get());
+        if (!patchesCode) {
+            maxStallSeconds = Math.min(maxStallSeconds, 3 + 3 * HEALTHY_STALL_SECONDS.get());
+        }
         enforce();
         jvm.killAtNextProgress();
     }
 
     synchronized void countAsHealthy() {
-        if (isWarm) {
+        if (isWarm && !patchesCode) {
             HEALTHY_STALL_SECONDS.accumulate(longestStallSeconds);
         }
     }

@@ -62,14 +62,18 @@ record TryResult(
         SearchPage.Tested tested,
         SyscallCounter.Counts syscalls)
         implements Serializable {
-    /// Runs a try. A program that reads its own code can notice the patches of a survey of places, and is not at fault then. So a violation
-    /// of such a try counts only if it repeats without them. Otherwise the search learns no places, and preempts nothing.
+    /// Runs a try. The patches of a survey of places slow a program down, and one that reads its own code can notice them. So a violation
+    /// or a failure of such a try counts only if it repeats without them. Otherwise the search learns no places, and preempts nothing.
     static TryResult of(Scenario plan, Executor executor) {
         Try done = Try.of(plan, executor);
+        boolean hasFailed =
+                done.result() == ExitCode.VIOLATED
+                        || done.outcome().wasCutBy(Outcome.Cause.OVER_LIMIT)
+                        || done.outcome().wasCutBy(Outcome.Cause.FAILED);
         return of(
                 plan,
                 PreemptedThreads.disarmSurvey(plan)
-                        .filter(unpatched -> done.result() == ExitCode.VIOLATED)
+                        .filter(unpatched -> hasFailed)
                         .map(unpatched -> Try.of(unpatched, executor))
                         .filter(control ->
                                 control.result() != ExitCode.VIOLATED
