@@ -39,7 +39,7 @@ public record Outcome(
 
     /// What virtual time observed of the programs.
     ///
-    /// @param places the first arrival at each place in the code for which a trigger waited
+    /// @param places the first arrival at each place in the code for which a trigger waited, and [why there was none][Event#NO_PLACES]
     /// @param expected the "sometimes" assertions, and whether each one held
     /// @param usedFiles the paths that the programs started or read
     /// @param notes for the user, on what could not be observed

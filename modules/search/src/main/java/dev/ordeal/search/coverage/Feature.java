@@ -29,6 +29,8 @@ public record Feature(Kind kind, String subject, String previous) implements Ser
         REPEATED_ON_TWO_NODES("twice on two nodes "),
         /// The event of a place in the code, for which a trigger waited.
         PLACE("code "),
+        /// A reason why a process has no places.
+        NO_PLACES("no code "),
         /// A fault that took effect.
         FAULT("fault "),
         /// A "sometimes" assertion that the system has.

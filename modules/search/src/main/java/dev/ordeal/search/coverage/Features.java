@@ -51,9 +51,13 @@ public final class Features {
         seen.addTwins(outcome.trace().events());
         seen.addPairs(outcome.trace().events(), kind -> kind.startsWith(Event.LOG + " "));
         seen.addPairs(outcome.trace().events(), Event::isOfDisk);
-        outcome.trace()
-                .places()
-                .forEach(place -> seen.add(Feature.Kind.PLACE.of(place.kind()), NO_TIME));
+        for (Event event : outcome.trace().places()) {
+            seen.add(
+                    Event.isPlace(event.kind())
+                            ? Feature.Kind.PLACE.of(event.kind())
+                            : Feature.Kind.NO_PLACES.of(event.line()),
+                    NO_TIME);
+        }
         EffectiveStrikes.listIn(outcome)
                 .forEach(
                         fault -> seen.add(Feature.ofFault(fault.kind(), fault.variant()), NO_TIME));

@@ -40,7 +40,8 @@ public record Account(
         NOT_INTERRUPTED,
         /// What the serial check has no experiments for.
         LEFT_OUT,
-
+        /// Why no thread can be preempted.
+        NO_PLACES,
         /// Something unusual that leaves no damage.
         NOTE
     }

@@ -2,6 +2,7 @@ package dev.ordeal.search.guided;
 
 import dev.ordeal.checker.Bound;
 import dev.ordeal.checker.linear.Descriptions;
+import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.results.report.text.BriefLines;
 import dev.ordeal.search.coverage.Activity;
 import dev.ordeal.search.experiment.Account;
@@ -38,7 +39,7 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                     "swizzle", " (links cut one by one)",
                     "hold", " (a delayed message)",
                     "starve", " (a stalled thread)",
-                    "preempt", " (a thread held in native x86-64 code)",
+                    "preempt", " (a thread held in native code)",
                     "fail", " (a disk error)");
 
     List<String> lines() {
@@ -241,10 +242,14 @@ record SummaryRows(SearchSummary summary, int maxPerTopic) {
                 .orElse("at any time");
     }
 
-    /// Explains the names of faults that Jepsen does not have.
-    private static List<String> explain(List<String> faults) {
+    /// Explains the names of faults that Jepsen does not have, or says why `preempt` is impossible.
+    private List<String> explain(List<String> faults) {
+        List<String> whyNoPlaces = summary.account().remarksOn(Topic.NO_PLACES);
         return faults.stream()
-                .map(fault -> fault + FAULT_MEANINGS.getOrDefault(fault, ""))
+                .map(fault ->
+                        fault.equals(CallFault.PREEMPT.kind()) && !whyNoPlaces.isEmpty()
+                                ? "%s (%s)".formatted(fault, whyNoPlaces.getFirst())
+                                : fault + FAULT_MEANINGS.getOrDefault(fault, ""))
                 .toList();
     }
 

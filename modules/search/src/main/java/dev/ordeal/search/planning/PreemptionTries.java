@@ -4,21 +4,25 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.coverage.Candidate;
 import dev.ordeal.search.coverage.Feature;
+import dev.ordeal.search.experiment.Account;
+import dev.ordeal.search.experiment.ExperimentList;
 import dev.ordeal.search.strategy.PreemptedThreads;
 import dev.ordeal.search.strategy.RestartBudget;
 import dev.ordeal.search.strategy.Weights;
 import dev.ordeal.search.strategy.Window;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /// Decides which tries of a store or an application preempt threads, and draws them. The first is an ordinary try that also surveys the
 /// places which run. If it finds none, there are no others.
 public final class PreemptionTries {
     /// They get at most one part in so many of the work.
-    public static final int PARTS = 5;
+    private static final int PARTS = 5;
 
-    /// The tries before it find the commonest bugs of an application. Its crowds have fixed turns too, which those from here on miss.
+    /// The tries before it find the commonest bugs. The crowds of an application have fixed turns too, which those from here on miss.
     private static final int FIRST_DUE_TRY = 8;
 
     /// To list a place takes about as long as this many system calls.
@@ -27,7 +31,10 @@ public final class PreemptionTries {
     /// These turns survey again, because other faults reach other code.
     private static final List<Integer> LATER_SURVEYS = List.of(4, 16, 64);
 
+    private static final int MAX_REASONS = 2;
+
     private final StrikeDraws draws;
+    private final ExperimentList experiments;
     private final boolean isOnlyFault;
 
     /// The indexes of its tries.
@@ -35,31 +42,31 @@ public final class PreemptionTries {
 
     private boolean awaitsSurvey;
     private boolean hasSurveyed;
-    private long ownSyscalls;
-    private long allSyscalls;
 
-    public PreemptionTries(StrikeDraws draws) {
+    // The system calls of the finished tries. Surveys are counted apart, because their cost does not recur.
+    private final LongSummaryStatistics ownCalls = new LongSummaryStatistics();
+    private final LongSummaryStatistics otherCalls = new LongSummaryStatistics();
+    private long callsOfSurveys;
+
+    /// @param experiments gets the reason if no thread can be preempted
+    public PreemptionTries(StrikeDraws draws, ExperimentList experiments) {
         this.draws = draws;
+        this.experiments = experiments;
         isOnlyFault = draws.space().preempts() && draws.space().base().faults().size() == 1;
     }
 
-    /// Whether another try is of use: the places are known, or a survey has yet to look for them.
-    public boolean isPossible() {
-        return draws.space().preempts() && (knowsPlaces() || !(awaitsSurvey || hasSurveyed));
-    }
-
-    /// Whether the next try is one of these whatever their share is, because the user has asked for no other fault.
-    public boolean takesAllTries() {
-        return isOnlyFault && isPossible();
-    }
-
-    /// Whether these may have a try of a planner that keeps no account of its work.
+    /// Whether the try with this index is one of these. All are if the user has asked for no other fault.
     public boolean isDue(int index) {
-        boolean isWithinShare =
-                index >= FIRST_DUE_TRY
-                        && (index - FIRST_DUE_TRY) % PARTS == 0
-                        && PARTS * ownSyscalls <= allSyscalls;
-        return takesAllTries() || (isWithinShare && isPossible());
+        boolean isOfUse =
+                draws.space().preempts() && (knowsPlaces() || !(awaitsSurvey || hasSurveyed));
+        boolean isTurn = index >= FIRST_DUE_TRY && (index - FIRST_DUE_TRY) % PARTS == 0;
+        return isOfUse && (isOnlyFault || (isTurn && staysWithinShare(index)));
+    }
+
+    /// Whether these would still have at most their share of the work with this try. One that is not over counts with the mean of its sort.
+    private boolean staysWithinShare(int index) {
+        double own = callsOfSurveys + (turns.size() + 1) * ownCalls.getAverage();
+        return (PARTS - 1) * own <= (index - turns.size()) * otherCalls.getAverage();
     }
 
     /// Claims a try, and returns how many it had before.
@@ -98,28 +105,35 @@ public final class PreemptionTries {
         return base.continued(0, strikes, base.endNanos());
     }
 
-    /// Estimates how many system calls take as long as it took a try to find its new places.
-    public static long estimateCallsOfSurvey(Observation seen) {
-        return SYSCALLS_PER_PLACE * countNewPlaces(seen);
-    }
-
-    private static long countNewPlaces(Observation seen) {
-        return seen.behaviours().keySet().stream()
-                .filter(feature -> feature.kind() == Feature.Kind.PLACE)
-                .count();
-    }
-
     /// Takes any try as soon as it is over.
     public void count(int index, Observation seen, long syscalls) {
-        long cost = syscalls + estimateCallsOfSurvey(seen);
-        allSyscalls += cost;
         if (!turns.contains(index)) {
+            otherCalls.accept(syscalls);
             return;
         }
-        ownSyscalls += cost;
+        int newPlaces = listSubjects(seen, Feature.Kind.PLACE).size();
+        ownCalls.accept(syscalls);
+        callsOfSurveys += (long) SYSCALLS_PER_PLACE * newPlaces;
         if (awaitsSurvey) {
             awaitsSurvey = false;
-            hasSurveyed = countNewPlaces(seen) > 0 || seen.hidesNoViolation();
+            hasSurveyed = newPlaces > 0 || seen.hidesNoViolation();
+            if (hasSurveyed && newPlaces == 0) {
+                experiments.remark(Account.Topic.NO_PLACES, explainNoPlaces(seen));
+            }
         }
+    }
+
+    private static String explainNoPlaces(Observation survey) {
+        List<String> reasons = listSubjects(survey, Feature.Kind.NO_PLACES);
+        return reasons.isEmpty()
+                ? "no place was found in the code that ran"
+                : reasons.stream().limit(MAX_REASONS).collect(Collectors.joining(", and "));
+    }
+
+    private static List<String> listSubjects(Observation seen, Feature.Kind kind) {
+        return seen.behaviours().keySet().stream()
+                .filter(feature -> feature.kind() == kind)
+                .map(Feature::subject)
+                .toList();
     }
 }

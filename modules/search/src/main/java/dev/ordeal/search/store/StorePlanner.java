@@ -83,7 +83,7 @@ public final class StorePlanner implements TryPlanner {
         rounds = new RoundPlanner(swarm, sizes, catchUp);
         probed = new ProbedTries(swarm);
         members = new MemberTries(swarm);
-        preemptions = new PreemptionTries(draws);
+        preemptions = new PreemptionTries(draws, experiments);
         for (StoreSurvey.Finished survey : kept) {
             learnSurvey(survey);
             draws.events().addAll(survey.seen().behaviours().keySet());
@@ -138,7 +138,7 @@ public final class StorePlanner implements TryPlanner {
             return new TryKind.Probed();
         }
         TryGroup group =
-                preemptions.takesAllTries()
+                !leftOut.contains(TryGroup.PREEMPTIONS) && preemptions.isDue(index)
                         ? TryGroup.PREEMPTIONS
                         : shares.select(each -> leftOut.contains(each) ? 0 : weigh(each));
         int number = shares.countAssigned(group);
@@ -160,7 +160,7 @@ public final class StorePlanner implements TryPlanner {
     private double weigh(TryGroup group) {
         boolean isPossible =
                 switch (group) {
-                    case SURVEYS, PROBES -> false;
+                    case SURVEYS, PROBES, PREEMPTIONS -> false;
                     case DRAWN -> true;
                     case REACTIVE -> RoundPlanner.isPossibleIn(space);
                     case FOLLOW_UPS -> draws.corpus().hasPlans();
@@ -169,9 +169,6 @@ public final class StorePlanner implements TryPlanner {
                                     && firstPass.hasTasks()
                                     && shares.staysWithinShare(group, 3);
                     case MEMBERS -> hasMemberTries;
-                    case PREEMPTIONS ->
-                            preemptions.isPossible()
-                                    && shares.staysWithinShare(group, PreemptionTries.PARTS);
                 };
         return isPossible ? group.percent : 0;
     }
@@ -313,9 +310,7 @@ public final class StorePlanner implements TryPlanner {
         TryKind kind = kindOf(index);
         shares.count(
                 TryGroup.of(kind),
-                syscalls
-                        + findStartCost(seen).map(StartCost::inCallsOfLoad).orElse(0L)
-                        + PreemptionTries.estimateCallsOfSurvey(seen));
+                syscalls + findStartCost(seen).map(StartCost::inCallsOfLoad).orElse(0L));
         probed.learn(seen);
         preemptions.count(index, seen, syscalls);
         if (kind instanceof TryKind.SizeTrial(var trial)) {

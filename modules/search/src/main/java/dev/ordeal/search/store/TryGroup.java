@@ -14,8 +14,8 @@ enum TryGroup {
     FOLLOW_UPS(18, 2),
     FIRST_PASS(25, 3),
     MEMBERS(4, 2),
-    /// Only programs with native threads have these, in addition to the hundred percent.
-    PREEMPTIONS(25, 2);
+    /// These come when [they are due][dev.ordeal.search.planning.PreemptionTries#isDue].
+    PREEMPTIONS(0, 2);
 
     /// The system property with which a measurement leaves groups out, such as `first-pass,probes`. It is not for users.
     static final String LEFT_OUT_PROPERTY = "ordeal.search.without";

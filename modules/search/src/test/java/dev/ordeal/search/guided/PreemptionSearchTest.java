@@ -7,6 +7,7 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.search.Specs;
 import dev.ordeal.search.coverage.Feature;
 import dev.ordeal.search.coverage.Features;
+import dev.ordeal.search.experiment.Account;
 import dev.ordeal.search.planning.Observation;
 import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.planning.TestMeasurements;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +33,7 @@ final class PreemptionSearchTest {
     private static final int TRIES = 30;
     private static final String AT_LOCK = "place main.update: atomic #1";
     private static final String AT_CALL = "place main.update: call main.format #1";
+    private static final String ONE_THREAD = "sh has only one thread";
 
     /// Runs a search whose surveys see these places, and returns the events of the preemptions in each try that has any.
     private static List<List<String>> listPreemptions(GuidedPlans search, String... places) {
@@ -45,6 +48,7 @@ final class PreemptionSearchTest {
                             .toList();
             Map<Feature, Long> seen = new LinkedHashMap<>();
             if (events.contains(PlaceName.ANY)) {
+                seen.put(Feature.Kind.NO_PLACES.of(ONE_THREAD), Features.NO_TIME);
                 List.of(places)
                         .forEach(place -> seen.put(Feature.Kind.PLACE.of(place), Features.NO_TIME));
             }
@@ -76,8 +80,22 @@ final class PreemptionSearchTest {
     }
 
     @Test
-    void aProgramWithoutPlacesGetsOnlyTheSurvey() {
-        assertThat(listPreemptions(searchStore())).containsExactly(List.of(PlaceName.ANY));
+    void aProgramWithoutPlacesGetsOnlyTheSurveyAndTheReason() {
+        GuidedPlans search = searchStore();
+
+        assertThat(listPreemptions(search)).containsExactly(List.of(PlaceName.ANY));
+        assertThat(search.experiments.account().remarksOn(Account.Topic.NO_PLACES))
+                .containsExactly(ONE_THREAD);
+    }
+
+    @Test
+    void aLongSurveyIsPaidFromTheShareOfThePreemptions() {
+        String[] places =
+                IntStream.rangeClosed(1, 500)
+                        .mapToObj(number -> new PlaceName("main.update", "call", number).event())
+                        .toArray(String[]::new);
+
+        assertThat(listPreemptions(searchStore(), places)).containsExactly(List.of(PlaceName.ANY));
     }
 
     @Test

@@ -13,7 +13,7 @@ final class WorkSharesTest {
         Map<TryGroup, Long> work = new EnumMap<>(TryGroup.class);
         long total = 0;
         while (total < 10_000_000) {
-            TryGroup group = shares.select(each -> each == TryGroup.PREEMPTIONS ? 0 : each.percent);
+            TryGroup group = shares.select(each -> each.percent);
             long syscalls = group == TryGroup.FIRST_PASS ? 90_000 : 10_000;
             shares.assign(group);
             shares.count(group, syscalls);

@@ -43,6 +43,9 @@ public record Event(
     /// The first word of the event that a thread reaches a place in its code.
     public static final String PLACE = "place";
 
+    /// The kind of the event that a process has no places. Its line is the reason.
+    public static final String NO_PLACES = "no places";
+
     public static final String MASK = "***";
 
     public Event(long nanos, String machine, String kind, String line) {

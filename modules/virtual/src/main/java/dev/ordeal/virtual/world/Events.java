@@ -42,9 +42,14 @@ public final class Events {
         return Collections.unmodifiableList(recorded);
     }
 
-    /// Returns the first arrival at each place that a breakpoint has waited for. These events are not [#recorded].
+    /// Returns the first arrival at each place that a breakpoint has waited for, and each reason why a process had
+    /// [none][Event#NO_PLACES]. These events are not [#recorded].
     public List<Event> reachedPlaces() {
         return List.copyOf(reachedPlaces.values());
+    }
+
+    public void noteNoPlaces(long nanos, String machine, String reason) {
+        reachedPlaces.putIfAbsent(reason, new Event(nanos, machine, Event.NO_PLACES, reason));
     }
 
     /// From now on, keeps the latest [calls that may write][Event#mayWriteToPeer].

@@ -27,6 +27,7 @@ final class PreemptionIT {
 
     @TempDir Path folder;
 
+    /// @param places also the reasons why there are none
     private record Run(List<String> printed, long trace, List<String> places, List<String> holds) {}
 
     @BeforeAll
@@ -87,7 +88,7 @@ final class PreemptionIT {
 
     @Tag("nightly")
     @Test
-    void anInterpreterHasNoPlaces() throws Exception {
+    void anInterpreterHasNoPlacesAndThatIsTheReason() throws Exception {
         assumePrograms("/usr/bin/python3");
         Path script = folder.resolve("threads");
         Files.writeString(
@@ -102,7 +103,15 @@ final class PreemptionIT {
         Run survey = run(script, PlaceName.ANY, Integer.MAX_VALUE);
 
         assertThat(survey.printed).containsExactly("done");
-        assertThat(survey.places).isEmpty();
+        assertThat(survey.places).noneMatch(Event::isPlace).anyMatch(
+                reason -> reason.matches("python3.* is an interpreter"));
+    }
+
+    @Tag("nightly")
+    @Test
+    void aProgramWithOneThreadHasNoPlacesAndThatIsTheReason() throws Exception {
+        assertThat(run(Path.of("/bin/pwd"), PlaceName.ANY, Integer.MAX_VALUE).places)
+                .containsExactly("pwd has only one thread");
     }
 
     /// Runs a compiler's command line, in which `$0` is the program.
@@ -142,7 +151,10 @@ final class PreemptionIT {
         LinuxProgram program = machines.start("one", List.of(file.toString()));
         program.isWatched = true;
         machines.run(program);
-        List<String> places = world.events.reachedPlaces().stream().map(Event::kind).toList();
+        List<String> places =
+                world.events.reachedPlaces().stream()
+                        .map(each -> Event.isPlace(each.kind()) ? each.kind() : each.line())
+                        .toList();
         return new Run(machines.printed, world.trace(), places, holds);
     }
 }

@@ -128,7 +128,7 @@ public final class ApplicationPlanner implements TryPlanner {
 
         faults = space.faults(space.base().nodes());
         crowds = new Crowds(space, swarm);
-        preemptions = new PreemptionTries(draws);
+        preemptions = new PreemptionTries(draws, list);
         grid = crowds.grid;
         Share share = space.share();
         sharesSurvey = space.checksSerially() && hasEpisodes() && space.ownChecks().isEmpty();

@@ -1,6 +1,5 @@
 package dev.ordeal.virtual.kernel.process;
 
-import dev.ordeal.virtual.kernel.abi.Architecture;
 import dev.ordeal.virtual.kernel.host.Memory;
 import dev.ordeal.virtual.kernel.host.MemoryMap;
 import dev.ordeal.virtual.kernel.host.Ptrace;
@@ -10,7 +9,6 @@ import dev.ordeal.virtual.world.Breakpoint;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /// The places in the memory of a process for which triggers wait. Each is patched with a jump to itself, at which a thread spins until
@@ -20,20 +18,15 @@ final class PlacePatches {
     /// `jmp .`
     private static final short SPIN = (short) 0xfeeb;
 
-    private static final Pattern SYSTEM_LIBRARY = Pattern.compile("(/usr)?/lib(64)?/");
-
-    /// The files of JVMs and interpreters. Their machine code is not the program's own.
-    private static final Pattern RUNTIME =
-            Pattern.compile(
-                    ".*/(lib(jvm|coreclr|node|python|ruby|perl)[^/]*\\.so[^/]*"
-                            + "|(java|node|nodejs|deno|bun|python|ruby|perl|php|php-fpm|beam\\.smp)[\\d.]*)");
-
     record Patch(long address, Place place, FilePlaces file) {}
 
     private final Map<Long, Patch> patches = new HashMap<>();
 
     /// How many of the run's breakpoints at places have been looked at.
     private int breakpointsSeen;
+
+    /// A process with one thread is looked at only once, to tell why it has no places.
+    private boolean hasLooked;
 
     /// Returns those of a child that has got a copy of this memory.
     PlacePatches copy() {
@@ -53,37 +46,31 @@ final class PlacePatches {
     /// If breakpoints were armed since the last time, patches their places before a thread sees its answer.
     void addArmedAfterAnswer(LinuxThread thread) {
         LinuxProcess process = thread.process;
-        List<Breakpoint> all = process.program.events().everArmedAtPlaces();
+        Program program = process.program;
+        List<Breakpoint> all = program.events().everArmedAtPlaces();
         if (breakpointsSeen == all.size()
-                || !process.mayBePreempted()
+                || !program.isWatched
+                || process.isLauncher
+                || (hasLooked && !process.mayBePreempted())
                 || thread.hasTaskAfterAnswer()) {
             return;
         }
+        hasLooked = true;
         List<Breakpoint> armed =
                 all.stream().skip(breakpointsSeen).filter(Breakpoint::isArmed).toList();
-        breakpointsSeen = all.size();
-        List<MemoryMap.Region> code = armed.isEmpty() ? List.of() : listOwnCode(process);
-        if (!code.isEmpty()) {
-            thread.holdAfterAnswer(() -> code.forEach(region -> addAll(thread, region, armed)));
+        if (process.mayBePreempted()) {
+            breakpointsSeen = all.size();
         }
-    }
-
-    private static List<MemoryMap.Region> listOwnCode(LinuxProcess process) {
-        List<MemoryMap.Region> code =
-                MemoryMap.of(process.hostPid).stream()
-                        .filter(region -> region.isCode() && !region.isShared())
-                        .filter(region -> region.name().startsWith("/"))
-                        .toList();
-        if (Architecture.CURRENT != Architecture.X86_64
-                || code.stream().anyMatch(region -> RUNTIME.matcher(region.name()).matches())) {
-            return List.of();
+        if (armed.isEmpty()) {
+            return;
         }
-        String executable = process.executable();
-        return code.stream()
-                .filter(region ->
-                        region.path().equals(executable)
-                                || !SYSTEM_LIBRARY.matcher(region.name()).lookingAt())
-                .toList();
+        OwnCode code = OwnCode.of(process);
+        if (code.whyNone().isEmpty()) {
+            thread.holdAfterAnswer(
+                    () -> code.regions().forEach(region -> addAll(thread, region, armed)));
+        } else {
+            program.events().noteNoPlaces(program.nanos(), program.name, code.whyNone());
+        }
     }
 
     private void addAll(LinuxThread stopped, MemoryMap.Region region, List<Breakpoint> armed) {
