@@ -17,6 +17,9 @@ import java.util.Optional;
 public final class ElfFile implements AutoCloseable {
     private static final int MAGIC = 0x464c457f;
 
+    /// Only so much of a section is read, which bounds the time and the memory that the largest programs take.
+    private static final int MAX_SECTION_BYTES = 64 << 20;
+
     /// One section header.
     ///
     /// @param link the index of another section, such as that with the names of a symbol table
@@ -43,7 +46,7 @@ public final class ElfFile implements AutoCloseable {
         ByteBuffer table =
                 read(
                         header.getLong(Elf64Ehdr.E_SHOFF),
-                        header.getChar(Elf64Ehdr.E_SHNUM) * Elf64Shdr.SIZE);
+                        (long) header.getChar(Elf64Ehdr.E_SHNUM) * Elf64Shdr.SIZE);
         int namesAt = header.getChar(Elf64Ehdr.E_SHSTRNDX) * Elf64Shdr.SIZE;
         if (namesAt + Elf64Shdr.SIZE > table.limit()) {
             return;
@@ -82,18 +85,24 @@ public final class ElfFile implements AutoCloseable {
     }
 
     public ByteBuffer read(Section section) {
-        return read(section.offset, Math.clamp(section.size, 0, Integer.MAX_VALUE / 2));
+        return read(section.offset, section.size);
     }
 
-    public byte[] readBytes(Section section) {
-        ByteBuffer buffer = read(section);
-        byte[] bytes = new byte[buffer.remaining()];
-        buffer.get(bytes);
-        return bytes;
+    /// Reads from an address to the end of its section. The result is empty if no section has the address.
+    public ByteBuffer readFrom(long address) {
+        for (Section section : sections) {
+            long skipped = address - section.address;
+            if (section.address > 0 && skipped >= 0 && skipped < section.size) {
+                return read(section.offset + skipped, section.size - skipped);
+            }
+        }
+        return ByteBuffer.allocate(0);
     }
 
-    private ByteBuffer read(long from, int size) {
-        ByteBuffer bytes = ByteBuffer.allocate(size).order(ByteOrder.LITTLE_ENDIAN);
+    private ByteBuffer read(long from, long size) {
+        ByteBuffer bytes =
+                ByteBuffer.allocate(Math.clamp(size, 0, MAX_SECTION_BYTES))
+                        .order(ByteOrder.LITTLE_ENDIAN);
         byte[] part;
         do {
             part = Linux.read(file, from + bytes.position(), bytes.remaining());

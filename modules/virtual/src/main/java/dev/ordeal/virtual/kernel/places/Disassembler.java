@@ -2,6 +2,7 @@ package dev.ordeal.virtual.kernel.places;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 
@@ -27,7 +28,7 @@ public interface Disassembler {
     record Instruction(long address, int length, Kind kind, long target, int mnemonic) {}
 
     /// Decodes a range of a section. Returns nothing unless all of it is instructions, because data must never be patched.
-    List<Instruction> decode(byte[] section, int from, int size, long address);
+    List<Instruction> decode(ByteBuffer section, int from, int size, long address);
 
     /// Loads the disassembler of x86-64. A simulation has this module on the boot class path, which cannot see the library, and where the
     /// library could not read its tables. So the one class that uses it gets a loader below the application's.

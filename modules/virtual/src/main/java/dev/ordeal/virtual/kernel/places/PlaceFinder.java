@@ -4,7 +4,6 @@ import dev.ordeal.virtual.kernel.host.ElfFile;
 import dev.ordeal.virtual.kernel.places.Disassembler.Instruction;
 import dev.ordeal.virtual.kernel.places.Disassembler.Kind;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -63,8 +62,7 @@ final class PlaceFinder {
     }
 
     private void addSection(ElfFile.Section text) {
-        byte[] bytes = file.readBytes(text);
-        ByteBuffer code = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer code = file.read(text);
         List<Symbols.Symbol> own = symbols.functionsIn(text).stream().filter(this::isOwn).toList();
         boolean isLarge = own.stream().mapToLong(Symbols.Symbol::size).sum() > MAX_CODE_BYTES;
         long decodedUntil = 0;
@@ -75,7 +73,7 @@ final class PlaceFinder {
             }
             decodedUntil = (long) from + function.size();
             List<Instruction> instructions =
-                    disassembler.decode(bytes, from, function.size(), function.address());
+                    disassembler.decode(code, from, function.size(), function.address());
             List<Found> found = findSteps(instructions);
             if (isLarge && found.stream().noneMatch(each -> each.step.synchronizes)) {
                 continue;

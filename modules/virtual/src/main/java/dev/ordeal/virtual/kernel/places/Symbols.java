@@ -49,7 +49,7 @@ final class Symbols {
         }
         file.sections().stream()
                 .filter(section -> section.name().startsWith(".plt"))
-                .forEach(section -> readStubs(file.readBytes(section), section, disassembler));
+                .forEach(section -> readStubs(file.read(section), section, disassembler));
         goTable = GoTable.read(file, pointers).orElse(null);
         if (goTable != null) {
             goTable.listFunctions().forEach(each -> functions.put(each.address, each));
@@ -106,9 +106,9 @@ final class Symbols {
     }
 
     /// A stub jumps through the slot of its function, and begins at a multiple of 8.
-    private void readStubs(byte[] code, ElfFile.Section section, Disassembler disassembler) {
+    private void readStubs(ByteBuffer code, ElfFile.Section section, Disassembler disassembler) {
         for (Disassembler.Instruction each :
-                disassembler.decode(code, 0, code.length, section.address())) {
+                disassembler.decode(code, 0, code.limit(), section.address())) {
             if (each.kind() == Disassembler.Kind.JUMP_VIA_SLOT) {
                 imports.put(each.address() & -8, nameInSlot(each.target()));
             }

@@ -5,6 +5,7 @@ import com.github.icedland.iced.x86.Mnemonic;
 import com.github.icedland.iced.x86.OpKind;
 import com.github.icedland.iced.x86.dec.ByteArrayCodeReader;
 import com.github.icedland.iced.x86.dec.Decoder;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,8 +17,10 @@ public final class X86Disassembler implements Disassembler {
     public X86Disassembler() {}
 
     @Override
-    public List<Instruction> decode(byte[] section, int from, int size, long address) {
-        ByteArrayCodeReader reader = new ByteArrayCodeReader(section, from, size);
+    public List<Instruction> decode(ByteBuffer section, int from, int size, long address) {
+        byte[] code = new byte[size];
+        section.get(from, code);
+        ByteArrayCodeReader reader = new ByteArrayCodeReader(code);
         Decoder decoder = new Decoder(Long.SIZE, reader, address);
         List<Instruction> instructions = new ArrayList<>();
         while (reader.canReadByte()) {
