@@ -43,7 +43,8 @@ public final class PreemptionTries {
     private boolean awaitsSurvey;
     private boolean hasSurveyed;
 
-    // The system calls of the finished tries. Surveys are counted apart, because their cost does not recur.
+    // The system calls of the finished tries. Surveys are counted apart, because their cost does
+    // not recur.
     private final LongSummaryStatistics ownCalls = new LongSummaryStatistics();
     private final LongSummaryStatistics otherCalls = new LongSummaryStatistics();
     private long callsOfSurveys;

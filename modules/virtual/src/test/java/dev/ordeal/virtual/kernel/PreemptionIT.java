@@ -103,8 +103,9 @@ final class PreemptionIT {
         Run survey = run(script, PlaceName.ANY, Integer.MAX_VALUE);
 
         assertThat(survey.printed).containsExactly("done");
-        assertThat(survey.places).noneMatch(Event::isPlace).anyMatch(
-                reason -> reason.matches("python3.* is an interpreter"));
+        assertThat(survey.places)
+                .noneMatch(Event::isPlace)
+                .anyMatch(reason -> reason.matches("python3.* is an interpreter"));
     }
 
     @Tag("nightly")

@@ -112,7 +112,9 @@ final class GoTable {
                 MODULE_SECTIONS.stream().flatMap(name -> file.find(name).stream()).toList()) {
             LongBuffer data = file.read(section).asLongBuffer();
             IntFunction<Long> word =
-                    i -> pointers.getOrDefault(section.address() + (long) Long.BYTES * i, data.get(i));
+                    i ->
+                            pointers.getOrDefault(
+                                    section.address() + (long) Long.BYTES * i, data.get(i));
             for (int i = 0; i + LAST_GOFUNC_WORD < data.limit(); i++) {
                 if (word.apply(i) == table) {
                     return IntStream.rangeClosed(i + FIRST_GOFUNC_WORD, i + LAST_GOFUNC_WORD)
@@ -175,7 +177,9 @@ final class GoTable {
         if (file < 0) {
             return "";
         }
-        int nameAt = bytes.getInt(offsetOf(UNITS) + Integer.BYTES * (bytes.getInt(record + UNIT) + file));
+        int nameAt =
+                bytes.getInt(
+                        offsetOf(UNITS) + Integer.BYTES * (bytes.getInt(record + UNIT) + file));
         return Place.formatLine(ElfFile.text(bytes, offsetOf(FILES) + nameAt), line);
     }
 
@@ -188,7 +192,8 @@ final class GoTable {
         int treeField =
                 record
                         + recordBytes
-                        + Integer.BYTES * (bytes.getInt(record + PCDATA_COUNT) + FUNCDATA_INLINE_TREE);
+                        + Integer.BYTES
+                                * (bytes.getInt(record + PCDATA_COUNT) + FUNCDATA_INLINE_TREE);
         long site = address;
         for (int call = valueAt(calls, site); call >= 0; call = valueAt(calls, site)) {
             int field = bytes.getInt(treeField) + call * callBytes + parentPc;
