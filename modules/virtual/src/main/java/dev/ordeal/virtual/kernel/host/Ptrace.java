@@ -45,6 +45,12 @@ public final class Ptrace {
         return look(thread) == thread && (WORD.getInt(0) & 0xff) == STOPPED;
     }
 
+    /// Sleeps until a thread has stopped or ended, or a signal comes, and returns whether it has stopped. There is no time limit.
+    public static boolean sleepUntilStop(int thread) {
+        return Linux.call(SystemCall.WAIT4, thread, WORD.address, __WALL, 0) == thread
+                && (WORD.getInt(0) & 0xff) == STOPPED;
+    }
+
     /// 0 if nothing has happened to a thread.
     private static long look(int thread) {
         return Linux.call(SystemCall.WAIT4, thread, WORD.address, __WALL | WNOHANG, 0);

@@ -17,6 +17,9 @@ final class PlaceFinder {
     /// A file with more code has places only in the functions that synchronize, because a survey patches each one.
     private static final long MAX_CODE_BYTES = 4 << 20;
 
+    /// The functions after so many places have none. To patch these takes about a second in each process.
+    private static final int MAX_PLACES = 100_000;
+
     /// Go's standard library and the helpers of its compiler. The runtime's assembly functions have no package.
     private static final Pattern GO_LIBRARY =
             Pattern.compile(
@@ -67,6 +70,9 @@ final class PlaceFinder {
         boolean isLarge = own.stream().mapToLong(Symbols.Symbol::size).sum() > MAX_CODE_BYTES;
         long decodedUntil = 0;
         for (Symbols.Symbol function : own) {
+            if (places.size() >= MAX_PLACES) {
+                return;
+            }
             int from = (int) (function.address() - text.address());
             if (from < decodedUntil || function.size() > code.limit() - from) {
                 continue;

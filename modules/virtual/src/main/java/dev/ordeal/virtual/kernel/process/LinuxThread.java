@@ -223,6 +223,14 @@ public final class LinuxThread extends Strand {
         return stat.isEmpty() ? 'X' : stat.charAt(stat.lastIndexOf(") ") + 2);
     }
 
+    /// Whether Linux would report its end without the supervisor's help. The first thread of a process ends after the others, and that of
+    /// process 1 after all processes. The supervisor has to reap those that ptrace holds.
+    boolean endsByItself() {
+        return hostTid != process.hostPid
+                || (!process.isInit()
+                        && process.threads.values().stream().allMatch(each -> each.busyLoop == null));
+    }
+
     /// Its number, as the program sees it.
     int tid() {
         if (tid == 0) {
