@@ -228,7 +228,8 @@ public final class LinuxThread extends Strand {
     boolean endsByItself() {
         return hostTid != process.hostPid
                 || (!process.isInit()
-                        && process.threads.values().stream().allMatch(each -> each.busyLoop == null));
+                        && process.threads.values().stream()
+                                .allMatch(each -> each.busyLoop == null));
     }
 
     /// Its number, as the program sees it.
