@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -14,6 +15,9 @@ import java.util.regex.Pattern;
 public final class PlaceCatalog {
     /// The package of a function in Go, or its outermost namespace in C++ and Rust.
     private static final Pattern PACKAGE = Pattern.compile("([^(\\[]*/)?[^.:]*(?=[.:])");
+
+    /// In a small program, all places are soon taken.
+    private static final int MAX_DRAWS = 3;
 
     /// Each list has a place as often as its weight says.
     private final List<PlaceName> all = new ArrayList<>();
@@ -40,9 +44,18 @@ public final class PlaceCatalog {
         return all.size();
     }
 
+    /// Draws a place, and avoids those that a try has already.
+    PlaceName drawOther(Set<PlaceName> taken, Rng rng) {
+        PlaceName place = draw(rng);
+        for (int draws = 1; draws < MAX_DRAWS && taken.contains(place); draws++) {
+            place = draw(rng);
+        }
+        return place;
+    }
+
     /// Draws a place, and prefers those at shared data. Often a package is drawn first, so that large libraries do not crowd out the small
     /// program that uses them.
-    PlaceName draw(Rng rng) {
+    private PlaceName draw(Rng rng) {
         return rng.oneOf(
                 rng.percent(Weights.PLACE_BY_PACKAGE_PERCENT)
                         ? rng.oneOf(List.copyOf(byPackage.values()))

@@ -9,8 +9,10 @@ import dev.ordeal.search.Rng;
 import dev.ordeal.virtual.kernel.places.PlaceName;
 import dev.ordeal.workloads.plan.Scenario;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /// Draws strikes that preempt threads at the places which a survey has seen run.
 public final class PreemptedThreads {
@@ -44,6 +46,7 @@ public final class PreemptedThreads {
         int overlap =
                 Math.clamp(window.events().places.weight() / WEIGHT_PER_OVERLAP, 1, MAX_OVERLAP);
         List<Strike> strikes = new ArrayList<>();
+        Set<PlaceName> taken = new HashSet<>();
         for (long at = window.fromNanos(); at < window.toNanos(); ) {
             long nanos =
                     Math.clamp(
@@ -52,7 +55,9 @@ public final class PreemptedThreads {
                                             MIN_OPERATIONS_OF_HOLD, MAX_OPERATIONS_OF_HOLD),
                             MIN_HOLD_NANOS,
                             maxNanos);
-            Trigger trigger = new Trigger(window.events().places.draw(rng).event(), 1, false);
+            PlaceName place = window.events().places.drawOther(taken, rng);
+            taken.add(place);
+            Trigger trigger = new Trigger(place.event(), 1, false);
             Strike strike = window.strike(at, nanos, CallFault.PREEMPT).triggeredBy(trigger);
             strikes.add(strike);
             at += rng.between(strike.durationNanos() / 2, 3 * strike.durationNanos() / 2) / overlap;
