@@ -133,6 +133,10 @@ final class Shrinker {
         if (isSubset && best.strikes().size() > SuspectStrikes.FEW) {
             keepSuspects();
         }
+        if (best.plan().needs(Control.PREEMPT)) {
+            // The steps below move operations in time, which a race seldom survives.
+            leaveOut(best.strikes(), Scenario::withStrikes);
+        }
         leaveOutProbes();
         if (!isSimulated) {
             // Each run of real programs takes seconds. So the steps come first that make all later

@@ -5,6 +5,7 @@ import dev.ordeal.checker.commit.ElectionRules;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.nemesis.fault.Control;
 import dev.ordeal.results.report.timeline.Timeline;
 import dev.ordeal.workloads.plan.RunSpec.ClusterKind;
 import dev.ordeal.workloads.plan.Scenario;
@@ -55,11 +56,12 @@ final class SuspectStrikes {
         }
     }
 
-    /// Returns the subsets of the strikes that are worth a run, the likeliest first. Only a long plan of a store with real programs has any.
+    /// Returns the subsets of the strikes that are worth a run, the likeliest first. Only a long plan with real programs has any,
+    /// and that of an application only if it preempts threads.
     static List<StrikeSubset> listSubsets(Violation violation, History history) {
         Scenario plan = violation.plan();
         if (plan.spec().cluster() == ClusterKind.SIM
-                || plan.isApplicationTry()
+                || (plan.isApplicationTry() && !plan.plan().needs(Control.PREEMPT))
                 || !plan.plan().episodes().isEmpty()
                 || plan.plan().upgrade().isPresent()
                 || plan.strikes().size() < MIN_STRIKES) {
@@ -75,15 +77,18 @@ final class SuspectStrikes {
                                                 evidenceNanos, history.enteredNanos(RunPhase.HEAL)))
                         .filter(strike -> !Boolean.FALSE.equals(strike.effective()))
                         .toList();
-        Set<String> nodes =
+        Optional<Evidence> evidence =
                 violation
                         .evidence()
-                        .or(() -> Symptoms.evidence(violation.finding()).stream().findFirst())
-                        .map(evidence -> findNodes(evidence, history, timeline))
-                        .orElse(Set.of());
-        return Stream.concat(
-                        findLastRound(plan, struck).stream(),
-                        new SuspectStrikes(struck, nodes).listGuesses().stream())
+                        .or(() -> Symptoms.evidence(violation.finding()).stream().findFirst());
+        Set<String> nodes =
+                evidence.map(each -> findNodes(each, history, timeline)).orElse(Set.of());
+        List<Integer> operations = evidence.map(Evidence::operations).orElse(List.of());
+        return Stream.of(
+                        SuspectPreemptions.listGuesses(struck, operations, history),
+                        findLastRound(plan, struck).stream().toList(),
+                        new SuspectStrikes(struck, nodes).listGuesses())
+                .flatMap(List::stream)
                 .distinct()
                 .filter(guess -> guess.size() < plan.strikes().size())
                 .map(guess -> StrikeSubset.of(guess, history, timeline, evidenceNanos))

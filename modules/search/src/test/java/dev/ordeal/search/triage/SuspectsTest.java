@@ -15,8 +15,11 @@ import dev.ordeal.checker.history.RunPhase;
 import dev.ordeal.checker.history.StrikeEffects;
 import dev.ordeal.checker.migration.EffectsMigration;
 import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.CallFault;
+import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Faults;
 import dev.ordeal.nemesis.fault.Strike;
+import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.search.Specs;
 import dev.ordeal.workloads.plan.RunSpec;
 import dev.ordeal.workloads.plan.Scenario;
@@ -41,32 +44,51 @@ final class SuspectsTest {
     }
 
     private void strike(int second, String kind, String node) {
-        strikes.add(
+        strike(
                 new Strike(
-                        second, second * SECOND, SECOND / 2, Faults.named(kind + " one"), second));
-        FaultRef fault = new FaultRef(second, kind, kind + " one", "one", "");
+                        second, second * SECOND, SECOND / 2, Faults.named(kind + " one"), second),
+                node);
+    }
+
+    private void preempt(int second) {
+        strike(
+                new Strike(second, second * SECOND, SECOND / 2, CallFault.PREEMPT, second)
+                        .triggeredBy(new Trigger("place update: atomic #1", 1, false)),
+                "n2");
+    }
+
+    private void strike(Strike strike, String node) {
+        strikes.add(strike);
+        Fault planned = strike.fault();
+        FaultRef fault =
+                new FaultRef(strike.id(), planned.kind(), planned.text(), planned.variant(), "");
         history.nemesis(
                 new NemesisEvent.FaultInjected(
-                        second * SECOND,
+                        strike.atNanos(),
                         fault,
                         StrikeEffects.parse(
                                 EffectsMigration.findEffects(fault.kind(), fault.variant(), false)),
                         List.of(node),
                         List.of(),
                         List.of()));
-        history.nemesis(
-                new NemesisEvent.FaultLifted(second * SECOND + SECOND / 2, fault, List.of(node)));
+        history.nemesis(new NemesisEvent.FaultLifted(strike.endNanos(), fault, List.of(node)));
     }
 
     /// Returns the plans to try, for evidence at n2 after 20 s.
-    private List<Scenario> listPlans(Timing timing) {
+    private List<Scenario> listPlans(Timing timing, Integer... operations) {
         history.nemesis(new NemesisEvent.PhaseEntered(60 * SECOND, RunPhase.HEAL));
         RunSpec spec = Specs.ofRegisters("etcd", 3).withTime(Duration.ofSeconds(60));
         Scenario plan =
                 Scenario.of(spec, Simulation.calm(spec)).withTiming(timing).withStrikes(strikes);
         NodeFact fact = new NodeFact("n2", 1, 7, 0, "applied", 20 * SECOND);
         Evidence evidence =
-                new Evidence("wrong entry", "", List.of(), List.of(fact), List.of(), List.of());
+                new Evidence(
+                        "wrong entry",
+                        "",
+                        List.of(operations),
+                        List.of(fact),
+                        List.of(),
+                        List.of());
         Judgement judgement =
                 new Judgement(
                         List.of(
@@ -119,6 +141,20 @@ final class SuspectsTest {
         strike(10, "pause", "n2");
 
         assertThat(describe(listPlans(Timing.CALM).getFirst())).containsExactly("[n1] at 2 s");
+    }
+
+    @Test
+    void thePreemptionsThatAreClosestToAnOperationOfTheEvidenceAreTriedFirst() {
+        preempt(1);
+        int held = history.invoke(3 * SECOND - 1, 0, "read", "key");
+        preempt(3);
+        var _ = history.returned(4 * SECOND, 0, 1L);
+        preempt(5);
+        preempt(9);
+
+        assertThat(listPlans(Timing.CALM, held).getFirst().strikes())
+                .extracting(Strike::id)
+                .containsExactly(3, 5);
     }
 
     @Test
