@@ -14,6 +14,9 @@ import java.util.TreeMap;
 /// @param rate the operations per second that fit the share of the CPUs which the run got
 /// @param hasChosenRate whether the run has fitted its rate to the CPUs by itself, so that its load is not what took them
 public record Overload(long waitingPercent, long rate, boolean hasChosenRate) {
+    /// The words with which every sentence about an overload begins.
+    public static final String PHRASE = "the machine was overloaded";
+
     public Overload(long waitingPercent, long rate) {
         this(waitingPercent, rate, false);
     }
@@ -54,14 +57,15 @@ public record Overload(long waitingPercent, long rate, boolean hasChosenRate) {
     /// What to change, as the end of an undecided verdict.
     public String advice() {
         return hasChosenRate
-                ? "the machine was overloaded, so run it when that is less busy"
-                : "the machine was overloaded, so try --rate " + rate;
+                ? PHRASE + ", so run it when that is less busy"
+                : PHRASE + ", so try --rate " + rate;
     }
 
     public String sentence() {
         return String.format(
                 Locale.ROOT,
-                "the machine was overloaded, and Ordeal spent %d %% of its working time waiting for a CPU%s",
+                "%s, and Ordeal spent %d %% of its working time waiting for a CPU%s",
+                PHRASE,
                 waitingPercent,
                 hasChosenRate
                         ? ", although it had lowered its rate"

@@ -16,6 +16,7 @@ import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.VerdictJson;
 import dev.ordeal.checker.bounds.Bounds;
+import dev.ordeal.checker.events.Overload;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.LeaderSeen;
 import dev.ordeal.checker.history.Printable;
@@ -587,11 +588,12 @@ public record JudgedRun(
         return switch (judgement.verdict()) {
             case Verdict.Valid ignored -> Stream.empty();
             case Verdict.Violated ignored ->
-                    judgement.slowdown().map(slow -> "the machine was overloaded").stream();
-            case Verdict.Undecided ignored ->
+                    judgement.slowdown().map(slow -> Overload.PHRASE).stream();
+            case Verdict.Undecided undecided ->
                     Stream.concat(
                             judgement.incidents().stream().limit(MAX_NAMED_INCIDENTS),
-                            judgement.slowdown().stream());
+                            judgement.slowdown().stream()
+                                    .filter(_ -> !undecided.sentence().contains(Overload.PHRASE)));
         };
     }
 

@@ -6,6 +6,7 @@ import dev.ordeal.checker.Evidence;
 import dev.ordeal.checker.Finding;
 import dev.ordeal.checker.Judgement;
 import dev.ordeal.checker.Verdict;
+import dev.ordeal.checker.events.Overload;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -40,5 +41,16 @@ final class LastLineTest {
                                         new Verdict.Undecided("engine lost, so it ended"),
                                         figures)))
                 .isEqualTo("UNDECIDED: engine lost, so it ended; suspended; overloaded");
+    }
+
+    @Test
+    void adviceAboutAnOverloadIsNotRepeated() {
+        Overload overload = new Overload(80, 6);
+        Verdict verdict = new Verdict.Undecided("n2 served no read; " + overload.advice());
+        Map<String, Object> figures = Map.of("slowdown", overload.sentence());
+
+        assertThat(lastLine(new Finding("assumptions", verdict, figures)))
+                .isEqualTo(
+                        "UNDECIDED: n2 served no read; the machine was overloaded, so try --rate 6");
     }
 }
