@@ -50,9 +50,9 @@ final class MongoDbExampleIT {
                 .containsPattern("VALID: .*not tested whether .*got their answers from other nodes")
                 .doesNotContain("✓ a deposed leader")
                 .endsWith("exit code 0");
-        // A write that was rolled back is reported as a stale read if its key had a value before.
+        // The loss of a write that was rolled back is only proven if its key is not written again.
         assertThat(run(description.replace("[majority, \"1\"]", "[\"1\"]"), cluster, variables))
-                .containsPattern("VIOLATED: .*(lost write|stale read)")
+                .containsPattern("VIOLATED: (lost |.* may be lost)")
                 .endsWith("exit code 1");
     }
 
