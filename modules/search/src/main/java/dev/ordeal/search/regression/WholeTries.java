@@ -4,6 +4,7 @@ import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent.FaultInjected;
 import dev.ordeal.checker.history.NemesisEvent.PhaseEntered;
 import dev.ordeal.checker.history.RunPhase;
+import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.search.Try;
@@ -118,7 +119,7 @@ final class WholeTries implements RetestPlans {
     @Override
     public Extent extent() {
         Today known = today;
-        return known == null || stored.strikes().isEmpty()
+        return known == null || listLengthenable(stored).isEmpty()
                 ? Extent.UNSTATED
                 : new Extent(known.longFaults.limitInWords(), Optional.empty());
     }
@@ -131,7 +132,7 @@ final class WholeTries implements RetestPlans {
         }
         Today known = Objects.requireNonNull(today);
         long shortest =
-                stored.strikes().stream()
+                listLengthenable(stored).stream()
                         .mapToLong(Strike::durationNanos)
                         .min()
                         .orElse(Long.MAX_VALUE);
@@ -187,10 +188,18 @@ final class WholeTries implements RetestPlans {
         return strikes.equals(variant.strikes()) ? variant : variant.withStrikes(strikes);
     }
 
+    /// Lists the strikes but for preemptions. A race needs no timer to expire, and to hold a goroutine for minutes is slow.
+    private static List<Strike> listLengthenable(Scenario plan) {
+        return plan.strikes().stream()
+                .filter(strike -> strike.fault() != CallFault.PREEMPT)
+                .toList();
+    }
+
     /// @param isLate whether the later operations during a fault come at its new end
     private static Scenario lengthened(Scenario variant, Today known, long nanos, boolean isLate) {
         Scenario longer = variant;
-        for (Strike strike : variant.strikes().reversed().stream().limit(MAX_LENGTHENED).toList()) {
+        for (Strike strike :
+                listLengthenable(variant).reversed().stream().limit(MAX_LENGTHENED).toList()) {
             long delayNanos =
                     strike.trigger() == null
                             ? 0
