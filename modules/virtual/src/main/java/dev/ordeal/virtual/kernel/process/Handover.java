@@ -211,8 +211,7 @@ final class Handover {
         }
         Ptrace.interrupt(thread.hostTid);
         // A supervisor that yields in a loop loses its claim to the processor. The thread would
-        // then
-        // spin at its next place for a whole time slice.
+        // then spin at its next place for a whole time slice.
         if (thread.endsByItself() && Ptrace.sleepUntilStop(thread.hostTid)) {
             return true;
         }
