@@ -48,8 +48,8 @@ record DrawnTries(
                 index < BRIEF_TRIES ? shorten(plan, electionNanos) : plan, electionNanos, rng);
     }
 
-    Candidate drawReactive(int index, Rng rng) {
-        Candidate plan = rounds.draw(draws, surveys.drawNodes(index), drawnUnit(rng), rng);
+    Candidate drawReactive(int nodes, Rng rng) {
+        Candidate plan = rounds.draw(draws, nodes, drawnUnit(rng), rng);
         return surveys.slack.addDrawn(plan, surveys.electionNanos(), rng);
     }
 

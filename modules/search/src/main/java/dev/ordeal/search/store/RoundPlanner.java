@@ -16,6 +16,7 @@ import dev.ordeal.search.planning.Swarm;
 import dev.ordeal.search.strategy.Bursts;
 import dev.ordeal.search.strategy.CatchUpStrikes;
 import dev.ordeal.search.strategy.FaultStrategy;
+import dev.ordeal.search.strategy.LastingLearners;
 import dev.ordeal.search.strategy.MemberChanges;
 import dev.ordeal.search.strategy.QuickSuccession;
 import dev.ordeal.search.strategy.Reactions;
@@ -139,14 +140,22 @@ final class RoundPlanner {
                             : swarm.drawRound(nodes, electionNanos, rng));
             Window window = budget.narrow(window(draws, rounds, fromNanos, electionNanos, rng));
             windows.add(window);
+            LastingLearners learners = new LastingLearners(window);
+            // Every second round, beginning with the first, keeps a learner if that could tip a
+            // majority.
+            boolean hasLearner = rounds.size() % 2 == 1 && learners.mayDecideMajority();
             laggard =
-                    isBusy && CatchUpStrikes.canUse(window.spec().faults())
+                    isBusy && !hasLearner && CatchUpStrikes.canUse(window.spec().faults())
                             ? rng.oneOf(window.spec().services().nodes())
                             : null;
-            List<Strike> ofRound =
-                    laggard == null
-                            ? drawDenseFaults(window)
-                            : catchUp.drawStrikes(window, laggard);
+            List<Strike> ofRound;
+            if (hasLearner) {
+                ofRound = learners.draw();
+            } else if (laggard != null) {
+                ofRound = catchUp.drawStrikes(window, laggard);
+            } else {
+                ofRound = drawDenseFaults(window);
+            }
             strikes.addAll(budget.spend(within(window, ofRound), nodes));
             // Most reactions never come, so they are not paid from the budget.
             strikes.addAll(within(window, new Reactions(window).draw(draws.corpus())));

@@ -144,7 +144,7 @@ public final class StorePlanner implements TryPlanner {
         int number = shares.countAssigned(group);
         return switch (group) {
             case SURVEYS, PROBES, DRAWN -> surveyNodesOr(new TryKind.Drawn(number), index);
-            case REACTIVE -> surveyNodesOr(new TryKind.Reactive(), index);
+            case REACTIVE -> selectReactive(surveys.drawNodesOfRounds(index, number));
             case FOLLOW_UPS -> new TryKind.FollowUp();
             case FIRST_PASS ->
                     new TryKind.Experiments(Objects.requireNonNull(firstPass).takeTasks());
@@ -176,6 +176,12 @@ public final class StorePlanner implements TryPlanner {
     /// Makes a try the survey of the number of nodes that it draws, if that is new.
     private TryKind surveyNodesOr(TryKind kind, int index) {
         return surveys.findSurveyOfNodeCount(index).<TryKind>map(TryKind.Survey::new).orElse(kind);
+    }
+
+    private TryKind selectReactive(int nodes) {
+        return surveys.findSurveyOf(nodes)
+                .<TryKind>map(TryKind.Survey::new)
+                .orElse(new TryKind.Reactive(nodes));
     }
 
     private FirstPass beginFirstPass() {
@@ -235,7 +241,7 @@ public final class StorePlanner implements TryPlanner {
                             slack.addIfAllowed(
                                     members.draw(space, nodes, electionNanos, rng), electionNanos);
                     case TryKind.Drawn(int number) -> drawnTries.drawOneRound(index, number, rng);
-                    case TryKind.Reactive _ -> drawnTries.drawReactive(index, rng);
+                    case TryKind.Reactive(int count) -> drawnTries.drawReactive(count, rng);
                     case TryKind.FollowUp _ -> drawnTries.drawFollowUp(rng);
                     case TryKind.Preempting(int number) ->
                             preemptions.draw(

@@ -31,6 +31,11 @@ final class Surveys {
     /// A shorter outage was no election.
     private static final long SHORTEST_ELECTION_NANOS = Window.SECOND / 5;
 
+    /// No smaller cluster has three voters beside a learner.
+    private static final int NODES_WITH_LEARNER = 4;
+
+    private static final int REACTIVE_TRIES_PER_LEARNER = 3;
+
     final IdleSlack slack = new IdleSlack();
 
     private final Space space;
@@ -45,6 +50,9 @@ final class Surveys {
     private boolean hadElection;
     private int firstDrawnTry;
     private boolean drawsOtherNodeCounts;
+
+    /// That survey is requested only once, because one that keeps failing would otherwise take every turn of the reactive tries.
+    private boolean hasRequestedSpareNode;
 
     Surveys(Space space, SurveyPlans plans, EventCatalog events) {
         this.space = space;
@@ -76,9 +84,31 @@ final class Surveys {
 
     /// Returns the survey that a try becomes because it draws a new number of nodes; empty if that number is known.
     Optional<StoreSurvey> findSurveyOfNodeCount(int index) {
-        return Optional.of(drawNodes(index))
-                .filter(unsurveyed::contains)
-                .map(nodes -> new StoreSurvey(Topic.NODE_COUNT, nodes));
+        return findSurveyOf(drawNodes(index));
+    }
+
+    /// Returns the survey that a number of nodes still needs, if any.
+    Optional<StoreSurvey> findSurveyOf(int nodes) {
+        return unsurveyed.contains(nodes)
+                ? Optional.of(new StoreSurvey(Topic.NODE_COUNT, nodes))
+                : Optional.empty();
+    }
+
+    /// Draws the number of nodes of a reactive try. If the system has learners, these tries take turns at having a spare node for one.
+    /// That is not left to chance, because the search of an expensive system has only a few of them.
+    ///
+    /// @param number counts the reactive tries from 0
+    int drawNodesOfRounds(int index, int number) {
+        boolean isTurnOfLearner =
+                number % REACTIVE_TRIES_PER_LEARNER == 0
+                        && space.base().faults().contains(Membership.DEMOTION);
+        if (isTurnOfLearner && !hasRequestedSpareNode && unsurveyed.contains(NODES_WITH_LEARNER)) {
+            hasRequestedSpareNode = true;
+            return NODES_WITH_LEARNER;
+        }
+        return isTurnOfLearner && working.contains(NODES_WITH_LEARNER)
+                ? NODES_WITH_LEARNER
+                : drawNodes(index);
     }
 
     /// Draws the number of nodes of a try. Unless that try is a survey, the system is known to run with it.
@@ -93,9 +123,6 @@ final class Surveys {
         List<Integer> turns = new ArrayList<>(Weights.NODE_COUNTS);
         if (!turns.contains(usual)) {
             turns.addAll(Collections.nCopies(10, usual));
-        }
-        if (space.base().faults().contains(Membership.DEMOTION)) {
-            turns.addAll(Collections.nCopies(Weights.TURNS_OF_FOUR_WITH_LEARNER, 4));
         }
         turns.retainAll(counts);
         return rng.oneOf(turns);

@@ -23,7 +23,7 @@ public sealed interface TryKind {
     record Drawn(int number) implements TryKind {}
 
     /// It has several rounds of dense faults, and strikes at rare events in each: see [RoundPlanner].
-    record Reactive() implements TryKind {}
+    record Reactive(int nodes) implements TryKind {}
 
     /// It repeats an earlier try up to a rare event, and goes on differently.
     record FollowUp() implements TryKind {}

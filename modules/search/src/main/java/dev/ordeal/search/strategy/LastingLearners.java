@@ -17,16 +17,17 @@ import java.util.List;
 ///
 /// Most of these windows cut the learners off together with a minority of the voters, again and again. That side has a majority only if
 /// a learner counts, in a commit, a read or an election. The other windows have any faults.
-record LastingLearners(Window window) {
+public record LastingLearners(Window window) {
     private static final Fault CUT = new Partition(Partition.Shape.HALVES);
 
     boolean isPossible() {
         return countVoters() >= 2 && (!listPermanent().isEmpty() || allows(Membership.DEMOTION));
     }
 
-    /// Whether a cut can leave the learners with a minority that they would turn into a majority, and the other voters with a real one.
-    boolean mayDecideMajority() {
-        return countVoters() >= 3 && countVoters() % 2 == 1;
+    /// Whether there can be learners, and a cut can leave them with a minority that they would turn into a majority, and the other voters
+    /// with a real one.
+    public boolean mayDecideMajority() {
+        return isPossible() && countVoters() >= 3 && countVoters() % 2 == 1;
     }
 
     private int countVoters() {
@@ -45,7 +46,7 @@ record LastingLearners(Window window) {
         return window.spec().faults().contains(fault);
     }
 
-    List<Strike> draw() {
+    public List<Strike> draw() {
         Rng rng = window.rng();
         List<Strike> strikes = new ArrayList<>();
         List<NodeId> learners = listPermanent();

@@ -204,9 +204,6 @@ public final class Weights {
     public static final int LEARNER_BESIDE_LEADER_PERCENT = 80;
     public static final int LEARNER_CUT_IN_TRANSFER_PERCENT = 70;
 
-    /// The further turns of four nodes among the [#NODE_COUNTS], if one of them can be a learner. No smaller cluster has three voters besides.
-    public static final int TURNS_OF_FOUR_WITH_LEARNER = 5;
-
     // OutsideFailures
     public static final int OUTSIDE_FAILURES = 12;
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.cluster.Timing.IdleSlack.Period;
+import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.results.site.SearchPage;
 import dev.ordeal.search.Specs;
 import dev.ordeal.search.Tolerance;
@@ -20,6 +21,8 @@ import dev.ordeal.search.planning.Observation;
 import dev.ordeal.search.planning.Space;
 import dev.ordeal.search.planning.SurveyFacts;
 import dev.ordeal.search.planning.TestMeasurements;
+import dev.ordeal.search.store.StorePlanner;
+import dev.ordeal.search.store.TryKind;
 import dev.ordeal.virtual.world.SyscallCounter;
 import dev.ordeal.virtual.world.ThreadProfile;
 import dev.ordeal.workloads.execute.Outcome;
@@ -128,7 +131,8 @@ final class SurveysTest {
         List<Scenario> plans = run(search, 70, plan -> observe(FEW_CALLS, 0));
 
         assertThat(plans.getFirst().endsFaultsAtFailover()).isTrue();
-        assertThat(plans.subList(0, 9)).allMatch(plan -> plan.spec().nodes() == 3);
+        // The fourth node is for a learner.
+        assertThat(plans.subList(0, 9)).extracting(plan -> plan.spec().nodes()).containsOnly(3, 4);
         // A trial of keys has the system's usual number of nodes, which needs no survey.
         List<Integer> sizes =
                 IntStream.range(0, plans.size())
@@ -140,6 +144,27 @@ final class SurveysTest {
                 .isEqualTo(sizes.stream().distinct().map(sizes::indexOf).toList());
         assertThat(plans).allMatch(plan -> findSlackOfLoad(plan).isEmpty());
         assertThat(search.bounds().busiestThread()).isEmpty();
+    }
+
+    @Test
+    void theFirstReactiveTryHasASpareNodeWhichIsALearnerThroughoutItsFirstRound() {
+        GuidedPlans search = new GuidedPlans(space(5));
+        StorePlanner planner = (StorePlanner) search.planner;
+
+        List<Scenario> plans = run(search, 8, plan -> observe(FEW_CALLS, 0));
+
+        Scenario first =
+                IntStream.range(0, plans.size())
+                        .filter(index -> planner.kindOf(index) instanceof TryKind.Reactive)
+                        .mapToObj(plans::get)
+                        .findFirst()
+                        .orElseThrow();
+        assertThat(first.spec().nodes()).isEqualTo(4);
+        assertThat(first.strikes())
+                .anyMatch(strike ->
+                        strike.fault().equals(Membership.DEMOTION)
+                                && strike.atNanos() == 0
+                                && strike.endNanos() == first.laterRounds().getFirst().atNanos());
     }
 
     @Test
