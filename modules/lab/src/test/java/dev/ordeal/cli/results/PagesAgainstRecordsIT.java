@@ -49,7 +49,8 @@ final class PagesAgainstRecordsIT {
 
     @Test
     void aViolatedRunWithAllKindsOfFaults() throws Exception {
-        String terminal = ordeal(WITH_FAULTS + " --bug local-read");
+        // The audit samples the states of the nodes, and would miss a kill of the default length.
+        String terminal = ordeal(WITH_FAULTS + " --bug local-read --pace 5s,1s");
 
         assertThat(auditLatest().checkNodeStates())
                 .contains("leader", "deposed leader", "follower", "paused", "not running");
