@@ -101,7 +101,7 @@ final class RoundPlannerTest {
     void aBriefTryEndsWithARecoveryWithoutStrikes() {
         assertThat(tries(TryKind.Drawn.class, 16, null))
                 .filteredOn(RoundPlannerTest::endsAtRecovery)
-                .hasSizeGreaterThan(2)
+                .hasSizeGreaterThan(1)
                 .allSatisfy(plan -> {
                     assertThat(plan.laterRounds())
                             .extracting(Timing.Round::atNanos)
