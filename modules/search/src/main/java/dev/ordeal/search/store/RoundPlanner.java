@@ -32,6 +32,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// Draws the reactive tries: several rounds of dense faults in one life of the cluster, with [Reactions] to rare events in each. The more
@@ -53,6 +54,8 @@ final class RoundPlanner {
 
     /// The most reads with which a round checks the keys of the round before.
     private static final int MAX_READS_OF_EARLIER_KEYS = 12;
+
+    private static final int KEYS_WITH_LEARNER = 2;
 
     private final Swarm swarm;
     private final StateSizes sizes;
@@ -118,6 +121,8 @@ final class RoundPlanner {
                         isStartExpensive() ? MAX_ROUNDS : rng.between(2, MAX_CHEAP_ROUNDS));
         long maxLoadNanos = isStartExpensive() ? computeMaxLoadNanos() : Long.MAX_VALUE;
         boolean mayCatchUp = nodes >= 3 && CatchUpRounds.arePossibleIn(space);
+        RunSpec calm = swarm.calm(nodes, Window.SECOND).whole().spec();
+        boolean mayKeepLearner = LastingLearners.mayDecideMajority(calm.with(space.faults(nodes)));
         List<Candidate> rounds = new ArrayList<>();
         List<Window> windows = new ArrayList<>();
         List<Strike> strikes = new ArrayList<>();
@@ -130,35 +135,28 @@ final class RoundPlanner {
                             ? Weights.CATCH_UP_LAST_ROUNDS_PERCENT
                             : Weights.CATCH_UP_ROUNDS_PERCENT;
             boolean isBusy = mayCatchUp && rng.percent(catchUpPercent);
-            rounds.add(
-                    isBusy
-                            ? swarm.drawBusyRound(
-                                    nodes,
-                                    electionNanos,
-                                    sizes.drawKeys(Weights.CATCH_UP_MANY_KEYS_PERCENT, rng),
-                                    rng)
-                            : swarm.drawRound(nodes, electionNanos, rng));
+            boolean hasLearner = mayKeepLearner && rounds.size() % 2 == 0;
+            rounds.add(drawLoad(nodes, electionNanos, hasLearner, isBusy, rng));
             Window window = budget.narrow(window(draws, rounds, fromNanos, electionNanos, rng));
             windows.add(window);
-            LastingLearners learners = new LastingLearners(window);
-            // Every second round, beginning with the first, keeps a learner if that could tip a
-            // majority.
-            boolean hasLearner = rounds.size() % 2 == 1 && learners.mayDecideMajority();
             laggard =
                     isBusy && !hasLearner && CatchUpStrikes.canUse(window.spec().faults())
                             ? rng.oneOf(window.spec().services().nodes())
                             : null;
             List<Strike> ofRound;
             if (hasLearner) {
-                ofRound = learners.draw();
+                ofRound = new LastingLearners(window).draw();
             } else if (laggard != null) {
                 ofRound = catchUp.drawStrikes(window, laggard);
             } else {
                 ofRound = drawDenseFaults(window);
             }
             strikes.addAll(budget.spend(within(window, ofRound), nodes));
-            // Most reactions never come, so they are not paid from the budget.
-            strikes.addAll(within(window, new Reactions(window).draw(draws.corpus())));
+            // Reactions would keep a learner from joining, and the sides of a cut from serving.
+            if (!hasLearner) {
+                // Most reactions never come, so they are not paid from the budget.
+                strikes.addAll(within(window, new Reactions(window).draw(draws.corpus())));
+            }
             fromNanos = window.toNanos() + recoveryNanos;
         } while (rounds.size() < maxRounds && fromNanos < maxLoadNanos);
         Candidate load =
@@ -175,6 +173,22 @@ final class RoundPlanner {
                 laggard == null ? null : ExamPlan.of(laggard, space.faults(nodes)).orElse(null);
         return new Candidate(plan.withExam(exam), load.endNanos())
                 .continued(0, strikes, load.endNanos());
+    }
+
+    /// Draws the load of a round. With a learner it is busy and has few keys, so that both sides of a cut use the same key.
+    private Candidate drawLoad(
+            int nodes, long electionNanos, boolean hasLearner, boolean isBusy, Rng rng) {
+        if (hasLearner) {
+            return swarm.drawBusyRound(
+                    nodes, electionNanos, OptionalInt.of(KEYS_WITH_LEARNER), rng);
+        }
+        return isBusy
+                ? swarm.drawBusyRound(
+                        nodes,
+                        electionNanos,
+                        sizes.drawKeys(Weights.CATCH_UP_MANY_KEYS_PERCENT, rng),
+                        rng)
+                : swarm.drawRound(nodes, electionNanos, rng);
     }
 
     /// Plans the operations of all rounds, some of them in bursts around the strikes, and the reads in the pauses between them.

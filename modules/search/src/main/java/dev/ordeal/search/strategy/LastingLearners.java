@@ -9,6 +9,7 @@ import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.search.Rng;
 import dev.ordeal.workloads.plan.Disruptions;
 import dev.ordeal.workloads.plan.Goals;
+import dev.ordeal.workloads.plan.RunSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,25 +22,30 @@ public record LastingLearners(Window window) {
     private static final Fault CUT = new Partition(Partition.Shape.HALVES);
 
     boolean isPossible() {
-        return countVoters() >= 2 && (!listPermanent().isEmpty() || allows(Membership.DEMOTION));
+        return countVoters(window.spec()) >= 2 && canHaveLearners(window.spec());
     }
 
     /// Whether there can be learners, and a cut can leave them with a minority that they would turn into a majority, and the other voters
     /// with a real one.
-    public boolean mayDecideMajority() {
-        return isPossible() && countVoters() >= 3 && countVoters() % 2 == 1;
+    public static boolean mayDecideMajority(RunSpec spec) {
+        int voters = countVoters(spec);
+        return canHaveLearners(spec) && voters >= 3 && voters % 2 == 1;
     }
 
-    private int countVoters() {
-        return listNodes().size() - Math.max(1, listPermanent().size());
+    private static boolean canHaveLearners(RunSpec spec) {
+        return !listPermanent(spec).isEmpty() || spec.faults().contains(Membership.DEMOTION);
+    }
+
+    private static int countVoters(RunSpec spec) {
+        return spec.services().nodes().size() - Math.max(1, listPermanent(spec).size());
     }
 
     private List<NodeId> listNodes() {
         return window.spec().services().nodes();
     }
 
-    private List<NodeId> listPermanent() {
-        return Goals.findRoles(window.spec()).learners();
+    private static List<NodeId> listPermanent(RunSpec spec) {
+        return Goals.findRoles(spec).learners();
     }
 
     private boolean allows(Fault fault) {
@@ -49,7 +55,7 @@ public record LastingLearners(Window window) {
     public List<Strike> draw() {
         Rng rng = window.rng();
         List<Strike> strikes = new ArrayList<>();
-        List<NodeId> learners = listPermanent();
+        List<NodeId> learners = listPermanent(window.spec());
         long atNanos = window.fromNanos();
         if (learners.isEmpty()) {
             learners = List.of(rng.oneOf(listNodes()));
@@ -72,7 +78,7 @@ public record LastingLearners(Window window) {
         return strikes;
     }
 
-    /// Draws one cut, which is the last of the strikes.
+    /// Draws one cut, which is the last of the strikes. It outlasts an election, so that clients use both sides while each has a leader.
     ///
     /// Where the system has transfers, one puts the leader on the side of the learners. The cut may then fall into the election that a
     /// second transfer causes. The other side so gets a leader at once, while the old one has not missed its followers yet.
@@ -90,7 +96,7 @@ public record LastingLearners(Window window) {
         Strike cut =
                 window.strike(
                                 atNanos,
-                                rng.between(window.electionNanos(), 2 * window.electionNanos()),
+                                rng.between(2 * window.electionNanos(), 3 * window.electionNanos()),
                                 CUT)
                         .resolved(atNanos, new Disruptions(listNodes()).cutOff(side));
         if (!hasLeader) {

@@ -65,7 +65,7 @@ public record MemberChanges() implements FaultStrategy {
     public List<Strike> strikes(Window window) {
         LastingLearners learners = new LastingLearners(window);
         int percent =
-                learners.mayDecideMajority()
+                LastingLearners.mayDecideMajority(window.spec())
                         ? Weights.DECIDING_LEARNER_PERCENT
                         : Weights.OTHER_LEARNER_PERCENT;
         return learners.isPossible() && (!canChange(window) || window.rng().percent(percent))
