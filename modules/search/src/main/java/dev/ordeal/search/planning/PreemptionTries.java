@@ -19,10 +19,11 @@ import java.util.stream.Collectors;
 /// Decides which tries of a store or an application preempt threads, and draws them. The first is an ordinary try that also surveys the
 /// places which run. If it finds none, there are no others.
 public final class PreemptionTries {
-    /// They get at most one part in so many of the work.
+    /// They get at most one part in this many of the work.
     private static final int PARTS = 5;
 
-    /// The tries before it find the commonest bugs. The crowds of an application have fixed turns too, which those from here on miss.
+    /// The index of the first preempting try; the earlier tries find the commonest bugs. It and every fifth index after it avoid those
+    /// that the crowds of an application reserve with periods of 5 and 10.
     private static final int FIRST_DUE_TRY = 8;
 
     /// To list a place takes about as long as this many system calls.
@@ -64,7 +65,8 @@ public final class PreemptionTries {
         return isOfUse && (isOnlyFault || (isTurn && staysWithinShare(index)));
     }
 
-    /// Whether these would still have at most their share of the work with this try. One that is not over counts with the mean of its sort.
+    /// Whether the preempting tries would stay within their share of the work if this try became one. An unfinished try is assumed to
+    /// cost the mean of its kind.
     private boolean staysWithinShare(int index) {
         double own = callsOfSurveys + (turns.size() + 1) * ownCalls.getAverage();
         return (PARTS - 1) * own <= (index - turns.size()) * otherCalls.getAverage();

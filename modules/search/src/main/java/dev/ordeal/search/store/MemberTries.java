@@ -25,8 +25,8 @@ record MemberTries(Swarm swarm) {
     /// The load before the first fault, and the most that a strike needs beside its elections.
     private static final long CALM_NANOS = 3 * SECOND;
 
-    /// Whether a search has a simulation in which it may choose how long loads and faults last, faults that change the members or the
-    /// leader, and a system that can spare a node.
+    /// Whether a search can have these tries: it is simulated, it may choose how long loads and faults last, its faults can transfer the
+    /// leadership or take a vote away, and the system can spare a node.
     boolean arePossibleIn(Space space, Surveys surveys) {
         List<Fault> faults = space.faults(surveys.firstNodeCount());
         return space.base().cluster().isVirtual()

@@ -16,7 +16,7 @@ public final class PlaceCatalog {
     /// The package of a function in Go, or its outermost namespace in C++ and Rust.
     private static final Pattern PACKAGE = Pattern.compile("([^(\\[]*/)?[^.:]*(?=[.:])");
 
-    /// In a small program, all places are soon taken.
+    /// The most draws for a place that is not taken yet. In a small program, all places are soon taken.
     private static final int MAX_DRAWS = 3;
 
     /// Each list has a place as often as its weight says.

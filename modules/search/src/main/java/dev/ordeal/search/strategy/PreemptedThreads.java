@@ -16,13 +16,13 @@ import java.util.Set;
 
 /// Draws strikes that preempt threads at the places which a survey has seen run.
 public final class PreemptedThreads {
-    /// A wildcard counts each place once, so this trigger lists the places that run. Its number only bounds the cost.
+    /// The trigger of a survey. It lists the places that run, because a wildcard counts each place once. Its `nth` only limits the cost.
     private static final Trigger SURVEY = new Trigger(PlaceName.ANY, 10_000, false);
 
     /// Go preempts a goroutine only after 10 to 20 ms.
     private static final long MIN_HOLD_NANOS = 30 * MILLI;
 
-    /// A thread is held while so many operations begin, one of which has to conflict with it.
+    /// A thread is held while this many operations begin, one of which has to conflict with it.
     private static final int MIN_OPERATIONS_OF_HOLD = 3;
 
     private static final int MAX_OPERATIONS_OF_HOLD = 20;

@@ -9,7 +9,7 @@ import java.util.List;
 /// Guesses which of the many preemptions of a run has caused a violation. Most races need only one or two, which have held the
 /// thread of an operation in the evidence, or were close to one.
 final class SuspectPreemptions {
-    /// Each guess has so many of the closest preemptions.
+    /// Each guess has this many of the closest preemptions.
     private static final List<Integer> SIZES = List.of(2, 3, SuspectStrikes.FEW);
 
     private SuspectPreemptions() {}
@@ -44,8 +44,8 @@ final class SuspectPreemptions {
         return strike.kind().equals(CallFault.PREEMPT.kind());
     }
 
-    /// Returns the nanoseconds between a preemption and an operation, and 0 if they overlap. A preemption that lies within the operation
-    /// may have held its thread. It gets a negative distance, which is the lower the more of the operation it fills.
+    /// Returns the gap in nanoseconds between a preemption and an operation, or 0 if they partly overlap. A preemption inside the operation
+    /// may have held its thread, so it gets a negative value: the less time it leaves uncovered, the lower.
     private static long measureDistance(Timeline.Strike strike, int operation, History history) {
         long leadNanos = strike.fromNanos() - history.invokedNanos(operation);
         long tailNanos =

@@ -50,7 +50,7 @@ final class GoTable {
 
     private static final int LAST_GOFUNC_WORD = 47;
 
-    /// The right word is the one with which so many functions have valid trees.
+    /// The right word is the one with which this many functions have valid trees.
     private static final int TESTED_FUNCTIONS = 100;
 
     private final ByteBuffer bytes;

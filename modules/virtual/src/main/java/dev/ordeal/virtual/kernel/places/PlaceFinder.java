@@ -17,7 +17,7 @@ final class PlaceFinder {
     /// A file with more code has places only in the functions that synchronize, because a survey patches each one.
     private static final long MAX_CODE_BYTES = 4 << 20;
 
-    /// The functions after so many places have none. To patch these takes about a second in each process.
+    /// The functions after this many places have none. To patch these takes about a second in each process.
     private static final int MAX_PLACES = 100_000;
 
     /// Go's standard library and the helpers of its compiler. The runtime's assembly functions have no package.

@@ -12,7 +12,8 @@ record OwnCode(List<MemoryMap.Region> regions, String whyNone) {
     private static final Pattern SYSTEM_LIBRARY = Pattern.compile("(/usr)?/lib(64)?/");
     private static final Pattern JVM = Pattern.compile(".*/(libjvm\\.so|java)");
 
-    /// The files of the other runtimes, whose machine code is not the program's own.
+    /// The executables and libraries of runtimes other than the JVM. A process that maps one is not preempted, because its machine code is
+    /// the runtime's.
     private static final Pattern INTERPRETER =
             Pattern.compile(
                     ".*/(lib(coreclr|node|python|ruby|perl)[^/]*\\.so[^/]*"
