@@ -84,9 +84,10 @@ final class ExamplesIT {
                                         .split(" ", -1)))
                 .as("%s%s", out, err)
                 .isZero();
+        // Two long isolations take a minute each, and the one wait for a failover half a minute.
         assertThat(out.toString())
                 .contains("✓ an isolated follower acknowledges a write")
-                .containsPattern("Operations: [\\d,]+ in [3-5]\\d\\.\\d s");
+                .containsPattern("Operations: [\\d,]+ in 1[5-7]\\d s");
     }
 
     /// Starts the servers of the example without their bug.
