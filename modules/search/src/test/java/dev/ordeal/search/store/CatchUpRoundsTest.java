@@ -7,13 +7,19 @@ import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.Specs;
 import dev.ordeal.search.Tolerance;
+import dev.ordeal.search.coverage.Candidate;
 import dev.ordeal.search.coverage.Transfers;
+import dev.ordeal.search.planning.Space;
+import dev.ordeal.search.planning.Swarm;
 import dev.ordeal.search.strategy.CatchUpStrikes;
 import dev.ordeal.search.strategy.EventCatalog;
 import dev.ordeal.search.strategy.Window;
+import dev.ordeal.workloads.plan.PlanJson;
+import dev.ordeal.workloads.plan.RunRules;
 import dev.ordeal.workloads.plan.RunSpec;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -36,12 +42,16 @@ final class CatchUpRoundsTest {
                 Rng.of(1, index));
     }
 
-    /// Lists the events for which the strikes of thirty rounds wait.
-    private List<String> listAwaitedEvents() {
+    private List<List<Strike>> drawRounds() {
         return IntStream.range(0, 30)
                 .mapToObj(this::drawWindow)
-                .flatMap(window ->
-                        rounds.drawStrikes(window, spec.services().nodes().getFirst()).stream())
+                .map(window -> rounds.drawStrikes(window, spec.services().nodes().getFirst()))
+                .toList();
+    }
+
+    private List<String> listAwaitedEvents() {
+        return drawRounds().stream()
+                .flatMap(List::stream)
                 .map(Strike::trigger)
                 .filter(Objects::nonNull)
                 .map(trigger -> trigger.event())
@@ -55,6 +65,24 @@ final class CatchUpRoundsTest {
         rounds.learn(new Transfers(0, 1, List.of("send other <512")));
 
         assertThat(listAwaitedEvents()).hasSameElementsAs(TRANSFER);
+    }
+
+    @Test
+    void theStrikesOfARoundAreStoredInThePlan() {
+        rounds.learn(new Transfers(1, 0, TRANSFER));
+        Space space =
+                new Space(
+                        spec.with(Tolerance.faults(spec)),
+                        RunRules.DEFAULT,
+                        Set.of(),
+                        null,
+                        null,
+                        null);
+        Candidate load = new Swarm(space).calm(3, 12 * Window.SECOND);
+
+        assertThat(drawRounds())
+                .map(strikes -> load.continued(0, strikes, load.endNanos()).scenario())
+                .allMatch(plan -> PlanJson.read(PlanJson.write(plan)).equals(plan));
     }
 
     @Test
