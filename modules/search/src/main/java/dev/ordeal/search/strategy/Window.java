@@ -1,5 +1,6 @@
 package dev.ordeal.search.strategy;
 
+import dev.ordeal.checker.history.Nanos;
 import dev.ordeal.nemesis.cluster.Timing;
 import dev.ordeal.nemesis.fault.Fault;
 import dev.ordeal.nemesis.fault.Strike;
@@ -27,8 +28,8 @@ public record Window(
         EventCatalog events,
         Rng rng,
         @Nullable Service replicas) {
-    public static final long MILLI = 1_000_000;
-    public static final long SECOND = 1_000 * MILLI;
+    public static final long MILLI = Nanos.MILLI;
+    public static final long SECOND = Nanos.SECOND;
 
     /// A window for a system whose nodes are all replicas.
     public Window(
