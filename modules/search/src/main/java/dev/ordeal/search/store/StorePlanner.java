@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /// Gives each try of a store its [TryKind], and passes on what the tries have shown. A search around a plan also has this planner,
@@ -143,16 +144,18 @@ public final class StorePlanner implements TryPlanner {
                         : shares.select(each -> leftOut.contains(each) ? 0 : weigh(each));
         int number = shares.countAssigned(group);
         return switch (group) {
-            case SURVEYS, PROBES, DRAWN -> surveyNodesOr(new TryKind.Drawn(number), index);
-            case REACTIVE -> selectReactive(surveys.drawNodesOfRounds(index, number));
+            case SURVEYS, PROBES, DRAWN ->
+                    surveyNodesOr(surveys.drawNodes(index), _ -> new TryKind.Drawn(number));
+            case REACTIVE ->
+                    surveyNodesOr(surveys.drawNodesOfRounds(index, number), TryKind.Reactive::new);
             case FOLLOW_UPS -> new TryKind.FollowUp();
             case FIRST_PASS ->
                     new TryKind.Experiments(Objects.requireNonNull(firstPass).takeTasks());
             case MEMBERS -> new TryKind.Members();
             case PREEMPTIONS ->
-                    surveys.findSurveyOfNodeCount(index)
-                            .<TryKind>map(TryKind.Survey::new)
-                            .orElseGet(() -> new TryKind.Preempting(preemptions.takeTurn(index)));
+                    surveyNodesOr(
+                            surveys.drawNodes(index),
+                            _ -> new TryKind.Preempting(preemptions.takeTurn(index)));
         };
     }
 
@@ -173,15 +176,11 @@ public final class StorePlanner implements TryPlanner {
         return isPossible ? group.percent : 0;
     }
 
-    /// Makes a try the survey of the number of nodes that it draws, if that is new.
-    private TryKind surveyNodesOr(TryKind kind, int index) {
-        return surveys.findSurveyOfNodeCount(index).<TryKind>map(TryKind.Survey::new).orElse(kind);
-    }
-
-    private TryKind selectReactive(int nodes) {
+    /// Makes a try the survey of its number of nodes if that is new, and otherwise gives it its kind for that number.
+    private TryKind surveyNodesOr(int nodes, IntFunction<TryKind> kind) {
         return surveys.findSurveyOf(nodes)
                 .<TryKind>map(TryKind.Survey::new)
-                .orElse(new TryKind.Reactive(nodes));
+                .orElseGet(() -> kind.apply(nodes));
     }
 
     private FirstPass beginFirstPass() {

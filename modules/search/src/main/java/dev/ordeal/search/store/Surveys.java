@@ -82,11 +82,6 @@ final class Surveys {
         drawsOtherNodeCounts = true;
     }
 
-    /// Returns the survey that a try becomes because it draws a new number of nodes; empty if that number is known.
-    Optional<StoreSurvey> findSurveyOfNodeCount(int index) {
-        return findSurveyOf(drawNodes(index));
-    }
-
     /// Returns the survey that a number of nodes still needs, if any.
     Optional<StoreSurvey> findSurveyOf(int nodes) {
         return unsurveyed.contains(nodes)
