@@ -6,7 +6,7 @@
 
   <groupId>dev.ordeal</groupId>
   <artifactId>ordeal</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
 
   <name>Ordeal</name>

@@ -6,7 +6,7 @@
   <properties>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <ordeal.version>0.7.0</ordeal.version>
+    <ordeal.version>0.8.0</ordeal.version>
   </properties>
   <repositories>
     <repository>

@@ -6,7 +6,7 @@
   <!-- Without a parent: whoever imports this gets these versions and no others. -->
   <groupId>dev.ordeal</groupId>
   <artifactId>ordeal-bom</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>Ordeal: bill of materials</name>
   <description>The versions of Ordeal's libraries that belong together.</description>
