@@ -55,7 +55,18 @@ final class RoundPlanner {
     /// The most reads with which a round checks the keys of the round before.
     private static final int MAX_READS_OF_EARLIER_KEYS = 12;
 
+    /// A round with a learner has few keys, so that both sides of a cut use the same one.
     private static final int KEYS_WITH_LEARNER = 2;
+
+    private enum RoundKind {
+        DENSE,
+
+        /// A node is away during many writes, and meets faults while it catches up.
+        CATCH_UP,
+
+        /// The cluster has a learner throughout.
+        LEARNER
+    }
 
     private final Swarm swarm;
     private final StateSizes sizes;
@@ -120,40 +131,23 @@ final class RoundPlanner {
                         1L,
                         isStartExpensive() ? MAX_ROUNDS : rng.between(2, MAX_CHEAP_ROUNDS));
         long maxLoadNanos = isStartExpensive() ? computeMaxLoadNanos() : Long.MAX_VALUE;
-        boolean mayCatchUp = nodes >= 3 && CatchUpRounds.arePossibleIn(space);
-        RunSpec calm = swarm.calm(nodes, Window.SECOND).whole().spec();
-        boolean mayKeepLearner = LastingLearners.mayDecideMajority(calm.with(space.faults(nodes)));
         List<Candidate> rounds = new ArrayList<>();
         List<Window> windows = new ArrayList<>();
         List<Strike> strikes = new ArrayList<>();
         long fromNanos = 0;
         NodeId laggard;
         do {
-            // The exam shows a transfer that hangs, unless an election of a later round cures it.
-            int catchUpPercent =
-                    rounds.size() + 1 == maxRounds
-                            ? Weights.CATCH_UP_LAST_ROUNDS_PERCENT
-                            : Weights.CATCH_UP_ROUNDS_PERCENT;
-            boolean isBusy = mayCatchUp && rng.percent(catchUpPercent);
-            boolean hasLearner = mayKeepLearner && rounds.size() % 2 == 0;
-            rounds.add(drawLoad(nodes, electionNanos, hasLearner, isBusy, rng));
+            RoundKind kind = drawKind(space, nodes, rounds.size(), maxRounds, rng);
+            rounds.add(drawLoad(kind, nodes, electionNanos, rng));
             Window window = budget.narrow(window(draws, rounds, fromNanos, electionNanos, rng));
             windows.add(window);
             laggard =
-                    isBusy && !hasLearner && CatchUpStrikes.canUse(window.spec().faults())
+                    kind == RoundKind.CATCH_UP && CatchUpStrikes.canUse(window.spec().faults())
                             ? rng.oneOf(window.spec().services().nodes())
                             : null;
-            List<Strike> ofRound;
-            if (hasLearner) {
-                ofRound = new LastingLearners(window).draw();
-            } else if (laggard != null) {
-                ofRound = catchUp.drawStrikes(window, laggard);
-            } else {
-                ofRound = drawDenseFaults(window);
-            }
-            strikes.addAll(budget.spend(within(window, ofRound), nodes));
+            strikes.addAll(budget.spend(within(window, drawStrikes(kind, window, laggard)), nodes));
             // Reactions would keep a learner from joining, and the sides of a cut from serving.
-            if (!hasLearner) {
+            if (kind != RoundKind.LEARNER) {
                 // Most reactions never come, so they are not paid from the budget.
                 strikes.addAll(within(window, new Reactions(window).draw(draws.corpus())));
             }
@@ -175,20 +169,43 @@ final class RoundPlanner {
                 .continued(0, strikes, load.endNanos());
     }
 
-    /// Draws the load of a round. With a learner it is busy and has few keys, so that both sides of a cut use the same key.
-    private Candidate drawLoad(
-            int nodes, long electionNanos, boolean hasLearner, boolean isBusy, Rng rng) {
-        if (hasLearner) {
-            return swarm.drawBusyRound(
-                    nodes, electionNanos, OptionalInt.of(KEYS_WITH_LEARNER), rng);
+    /// @param round counts the rounds of the try from 0
+    private RoundKind drawKind(Space space, int nodes, int round, long maxRounds, Rng rng) {
+        RunSpec cluster = swarm.calm(nodes, Window.SECOND).whole().spec().with(space.faults(nodes));
+        if (round % 2 == 0 && LastingLearners.mayDecideMajority(cluster)) {
+            return RoundKind.LEARNER;
         }
-        return isBusy
-                ? swarm.drawBusyRound(
-                        nodes,
-                        electionNanos,
-                        sizes.drawKeys(Weights.CATCH_UP_MANY_KEYS_PERCENT, rng),
-                        rng)
-                : swarm.drawRound(nodes, electionNanos, rng);
+        // The exam shows a transfer that hangs, unless an election of a later round cures it.
+        int catchUpPercent =
+                round + 1 == maxRounds
+                        ? Weights.CATCH_UP_LAST_ROUNDS_PERCENT
+                        : Weights.CATCH_UP_ROUNDS_PERCENT;
+        return nodes >= 3 && CatchUpRounds.arePossibleIn(space) && rng.percent(catchUpPercent)
+                ? RoundKind.CATCH_UP
+                : RoundKind.DENSE;
+    }
+
+    private Candidate drawLoad(RoundKind kind, int nodes, long electionNanos, Rng rng) {
+        return switch (kind) {
+            case DENSE -> swarm.drawRound(nodes, electionNanos, rng);
+            case CATCH_UP ->
+                    swarm.drawBusyRound(
+                            nodes,
+                            electionNanos,
+                            sizes.drawKeys(Weights.CATCH_UP_MANY_KEYS_PERCENT, rng),
+                            rng);
+            case LEARNER ->
+                    swarm.drawBusyRound(
+                            nodes, electionNanos, OptionalInt.of(KEYS_WITH_LEARNER), rng);
+        };
+    }
+
+    /// @param laggard the node that must catch up, if any
+    private List<Strike> drawStrikes(RoundKind kind, Window window, @Nullable NodeId laggard) {
+        if (kind == RoundKind.LEARNER) {
+            return new LastingLearners(window).draw();
+        }
+        return laggard == null ? drawDenseFaults(window) : catchUp.drawStrikes(window, laggard);
     }
 
     /// Plans the operations of all rounds, some of them in bursts around the strikes, and the reads in the pauses between them.
