@@ -9,10 +9,10 @@ enum TryGroup {
     /// Surveys and trials of sizes. They come when they are needed, and so do the probed tries.
     SURVEYS(0, 1),
     PROBES(0, 4),
-    DRAWN(13, 1),
-    REACTIVE(40, 3),
-    FOLLOW_UPS(18, 2),
-    FIRST_PASS(25, 3),
+    DRAWN(10, 1),
+    REACTIVE(38, 3),
+    FOLLOW_UPS(15, 2),
+    FIRST_PASS(33, 3),
     MEMBERS(4, 2),
     /// These come when [they are due][dev.ordeal.search.planning.PreemptionTries#isDue].
     PREEMPTIONS(0, 2);

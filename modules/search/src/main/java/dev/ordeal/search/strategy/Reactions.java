@@ -28,6 +28,7 @@ public record Reactions(Window window) {
                     EventCatalog::isLine,
                     EventCatalog::isLine,
                     Event::isOfDisk,
+                    Event::isOfDisk,
                     kind -> Event.isMessage(kind) && !EventCatalog.verb(kind).equals(Event.ANSWER));
 
     /// Draws reactions until a few of them can be expected to come. So the rarer its events are, the more a window has.
@@ -61,8 +62,11 @@ public record Reactions(Window window) {
     /// Draws a reaction to the first event of this kind from a time on; empty if the search has no fault for that.
     public Optional<Strike> drawAt(String event, long fromNanos) {
         Rng rng = window.rng();
+        boolean isOfDisk = Event.isOfDisk(event);
         boolean hitsPeer =
-                window.spec().nodes() > 1 && rng.percent(Weights.REACTION_AT_PEER_PERCENT);
+                !isOfDisk
+                        && window.spec().nodes() > 1
+                        && rng.percent(Weights.REACTION_AT_PEER_PERCENT);
         // The peer of a follower is the leader, and that of the leader is a follower.
         List<Fault> ofLeader =
                 window.faults(Weights.REACTIONS, fault -> fault.variant().equals("leader"));
@@ -74,7 +78,8 @@ public record Reactions(Window window) {
         }
         Window ofOneNode =
                 window.narrowed(window.faults(Reactions::canHitOneNode), window.replicas());
-        return EventRule.drawn(ofOneNode, event, Weights.REACTIONS)
+        return EventRule.drawn(
+                        ofOneNode, event, isOfDisk ? Weights.DISK_REACTIONS : Weights.REACTIONS)
                 .map(rule -> rule.hittingAnyNode(hitsPeer && !(rule.fault() instanceof CallFault)))
                 .map(rule -> maybeDeferToDiskCall(rule.strike(fromNanos, 1)));
     }

@@ -54,8 +54,21 @@ public final class Weights {
                     "power",
                     "membership",
                     "membership",
-                    "fail",
                     "hold",
+                    "starve");
+
+    /// At a disk call, most can go wrong if the call fails or the node loses what it has written.
+    public static final List<String> DISK_REACTIONS =
+            List.of(
+                    "fail",
+                    "fail",
+                    "fail",
+                    "fail",
+                    "power",
+                    "power",
+                    "kill",
+                    "pause",
+                    "partition",
                     "starve");
 
     // QuickSuccession

@@ -3,6 +3,7 @@ package dev.ordeal.search.strategy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.nemesis.cluster.Timing;
+import dev.ordeal.nemesis.fault.CallFault;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.search.Rng;
 import dev.ordeal.search.Specs;
@@ -61,6 +62,22 @@ final class ReactionsTest {
 
         assertThat(countAwaiting(windows, "log rare 17")).isGreaterThan(50);
         assertThat(countAwaiting(windows, "log usual 3")).isLessThan(20);
+    }
+
+    @Test
+    void mostReactionsToADiskCallFailItOrCrashItsNode() {
+        List<Strike> strikes =
+                IntStream.range(0, 300)
+                        .mapToObj(seed -> newReactions(seed).drawAt("unlink old", 5).orElseThrow())
+                        .toList();
+
+        assertThat(strikes).allMatch(strike -> strike.course() == null);
+        assertThat(strikes)
+                .filteredOn(strike -> strike.fault() == CallFault.FAIL)
+                .hasSizeGreaterThan(100);
+        assertThat(strikes)
+                .filteredOn(strike -> EventRule.isCrash(strike.fault()))
+                .hasSizeGreaterThan(70);
     }
 
     @Test
