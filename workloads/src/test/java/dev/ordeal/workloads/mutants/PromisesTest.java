@@ -1,5 +1,10 @@
 package dev.ordeal.workloads.mutants;
 
+import static java.util.function.Function.identity;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.partitioningBy;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.ordeal.checker.Finding;
@@ -8,10 +13,13 @@ import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.nodes.MemberChanges;
 import dev.ordeal.checker.reach.Mistake;
 import dev.ordeal.checker.reach.Premise;
+import dev.ordeal.checker.reach.StrikeRecord;
 import dev.ordeal.checker.reach.TestedMistake;
 import dev.ordeal.workloads.mutants.MutantRun.Setting;
+import dev.ordeal.workloads.plan.Scenario;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,6 +60,42 @@ final class PromisesTest {
         assertThat(listPromises(judgement))
                 .hasSize(7)
                 .allMatch(tested -> tested.opportunities() > 0);
+    }
+
+    /// With one of three voters removed, a held cut would leave no majority to answer its probe.
+    @Tag("landing")
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void noRandomChangeOfTheMembersOverlapsAHeldStrike(long seed) {
+        Scenario plan =
+                new MutantRun(
+                                Amnesia.NONE,
+                                "register",
+                                "partition,membership",
+                                Setting.THREE_NODES,
+                                seed)
+                        .plan()
+                        .withArrivals(List.of());
+        Map<Integer, StrikeRecord> records =
+                StrikeRecord.allIn(MutantRun.record(plan).history().nemesis()).stream()
+                        .collect(toMap(strike -> strike.fault().id(), identity()));
+        Map<Boolean, List<StrikeRecord>> byIsHeld =
+                plan.strikes().stream()
+                        .filter(strike -> records.containsKey(strike.id()))
+                        .collect(
+                                partitioningBy(
+                                        plan.rules().probes()::holds,
+                                        mapping(strike -> records.get(strike.id()), toList())));
+
+        assertThat(byIsHeld.get(false))
+                .anyMatch(strike -> strike.fault().kind().equals("membership"));
+        assertThat(byIsHeld.get(true))
+                .isNotEmpty()
+                .allSatisfy(held ->
+                        assertThat(byIsHeld.get(false))
+                                .noneMatch(other ->
+                                        other.beganNanos() < held.endedNanos()
+                                                && held.beganNanos() < other.endedNanos()));
     }
 
     @Tag("landing")

@@ -7,6 +7,7 @@ import dev.ordeal.checker.reach.ProbeEvents;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.Cluster;
 import dev.ordeal.nemesis.fault.Course;
+import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.workloads.plan.Disruptions;
 import dev.ordeal.workloads.plan.Extension;
@@ -160,9 +161,12 @@ final class StrikeProbes implements StrikeProber {
     }
 
     private CompletableFuture<Void> awaitQueue(Strike strike) {
+        // A change of the members runs in the background, but can move the leader or take the
+        // majority from a probe.
+        boolean disturbsProbes =
+                !strike.fault().isBackground() || strike.fault() instanceof Membership;
         // The user's pace and a schedule keep their overlaps.
-        boolean takesTurn =
-                plan.awaitsFailover() && strike.course() == null && !strike.fault().isBackground();
+        boolean takesTurn = plan.awaitsFailover() && strike.course() == null && disturbsProbes;
         CompletableFuture<Void> turn =
                 takesTurn ? queue.enter(strike, isHeld(strike)) : completedFuture(null);
         return (turn.isDone() ? turn : turn.runAfterEither(load.over(), () -> {}))
