@@ -9,6 +9,8 @@ import dev.ordeal.checker.commit.ClusterFacts;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeRule;
 import dev.ordeal.checker.commit.NodeStreams;
+import dev.ordeal.checker.events.MemberRequest.Role;
+import dev.ordeal.checker.events.MembersSeen;
 import dev.ordeal.checker.history.History;
 import dev.ordeal.checker.history.NemesisEvent;
 import dev.ordeal.checker.history.Operation;
@@ -172,15 +174,29 @@ final class Followers {
                         : NodeFact.of(node.applied().getLast(), nothing);
         violated.add(
                 new Evidence(
-                        "%s ended at index %s, but %s had applied index %s %s"
+                        "%s ended at index %s, but %s had applied index %s %s%s"
                                 .formatted(
                                         node.node(),
                                         last.index(),
                                         furthest.node(),
                                         furthest.index(),
-                                        when),
+                                        when,
+                                        explainRemoval(node.node())),
                         List.of(),
                         List.of(last, NodeFact.of(furthest, "applied index " + furthest.index()))));
+    }
+
+    /// Returns the end of the sentence for a node that is behind because it is no member; otherwise nothing.
+    private String explainRemoval(String node) {
+        boolean isRemoved =
+                history.nemesis().reversed().stream()
+                        .flatMap(event -> MembersSeen.of(event).stream())
+                        .filter(seen -> seen.leader() != null)
+                        .limit(1)
+                        .anyMatch(seen -> seen.roleOf(node) == Role.REMOVED);
+        return isRemoved
+                ? "; it was removed, and could not be added again. If a removed node must be wiped first, add rejoins_with_data: false under members"
+                : "";
     }
 
     /// The nodes that have not recovered from every strike that hit them.

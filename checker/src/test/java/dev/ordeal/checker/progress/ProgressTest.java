@@ -7,6 +7,7 @@ import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.NodeStreams;
+import dev.ordeal.checker.events.MembersSeen;
 import dev.ordeal.checker.history.HistoryBuilder;
 import dev.ordeal.checker.history.NemesisCodec;
 import dev.ordeal.checker.history.NemesisEvent;
@@ -24,7 +25,11 @@ class ProgressTest {
 
     /// A kill at 1 s, healed at 2 s; a write and a read that begin at 3 s, the run ends at 9 s.
     private static Verdict verdict(long writeEnds, boolean readOk, NodeStreams... nodes) {
-        HistoryBuilder builder = new HistoryBuilder();
+        return judgeAfter(new HistoryBuilder(), writeEnds, readOk, nodes);
+    }
+
+    private static Verdict judgeAfter(
+            HistoryBuilder builder, long writeEnds, boolean readOk, NodeStreams... nodes) {
         builder.nemesis(
                 NemesisCodec.read(
                         SECOND, "kill", Map.of("phase", "strike", "nodes", List.of("n1", "n3"))));
@@ -166,6 +171,29 @@ class ProgressTest {
                 .satisfies(evidence ->
                         assertThat(evidence.sentence())
                                 .contains("n1 ended at index 3, but n2 had applied index 5"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theVerdictSaysIfANodeIsBehindBecauseItCouldNotBeAddedAgain(boolean isMember) {
+        HistoryBuilder builder = new HistoryBuilder();
+        builder.nemesis(new MembersSeen(1, "n2", 1, List.of("n2", "n3"), List.of(), 0).toEvent());
+        builder.nemesis(
+                new MembersSeen(
+                                2,
+                                "n2",
+                                1,
+                                List.of("n2", "n3"),
+                                isMember ? List.of("n1") : List.of(),
+                                1)
+                        .toEvent());
+
+        Verdict verdict = judgeAfter(builder, 4, true, applied("n1", 3), applied("n2", 5));
+
+        assertThat(verdict.sentence())
+                .startsWith("n1 ended at index 3")
+                .endsWith(
+                        isMember ? "before the end" : "add rejoins_with_data: false under members");
     }
 
     @ParameterizedTest
