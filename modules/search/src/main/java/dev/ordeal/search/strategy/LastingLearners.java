@@ -1,13 +1,14 @@
 package dev.ordeal.search.strategy;
 
+import dev.ordeal.nemesis.Link;
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.fault.Course;
 import dev.ordeal.nemesis.fault.Fault;
+import dev.ordeal.nemesis.fault.Injection;
 import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.nemesis.fault.Partition;
 import dev.ordeal.nemesis.fault.Strike;
-import dev.ordeal.nemesis.fault.Trigger;
 import dev.ordeal.search.Rng;
-import dev.ordeal.workloads.plan.Disruptions;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.RunSpec;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.List;
 /// a learner counts, in a commit, a read or an election. The other windows have any faults.
 public record LastingLearners(Window window) {
     private static final Fault CUT = new Partition(Partition.Shape.HALVES);
+    private static final Fault ONE_WAY_CUT = new Partition(Partition.Shape.ONE_WAY);
 
     boolean isPossible() {
         return countVoters(window.spec()) >= 2 && canHaveLearners(window.spec());
@@ -80,8 +82,9 @@ public record LastingLearners(Window window) {
 
     /// Draws one cut, which is the last of the strikes. It outlasts an election, so that clients use both sides while each has a leader.
     ///
-    /// Where the system has transfers, one puts the leader on the side of the learners. The cut may then fall into the election that a
-    /// second transfer causes. The other side so gets a leader at once, while the old one has not missed its followers yet.
+    /// Where the system has transfers, one puts the leader on the side of the learners. That side may then be able to send but not to
+    /// receive, while a second transfer moves the leadership to the other side. So the other side has a leader at once, and the old
+    /// leader neither hears of it nor has missed its followers yet.
     private List<Strike> drawCut(List<NodeId> learners, long fromNanos) {
         Rng rng = window.rng();
         List<NodeId> voters = new ArrayList<>(listNodes());
@@ -93,38 +96,24 @@ public record LastingLearners(Window window) {
         boolean hasLeader =
                 allows(Membership.TRANSFER) && rng.percent(Weights.LEARNER_BESIDE_LEADER_PERCENT);
         long atNanos = fromNanos + (hasLeader ? window.electionNanos() / 3 : 0);
-        Strike cut =
-                window.strike(
-                                atNanos,
-                                rng.between(2 * window.electionNanos(), 3 * window.electionNanos()),
-                                CUT)
-                        .resolved(atNanos, new Disruptions(listNodes()).cutOff(side));
-        if (!hasLeader) {
-            return List.of(cut);
+        long durationNanos = rng.between(2 * window.electionNanos(), 3 * window.electionNanos());
+        List<Link> links = Link.around(side, listNodes());
+        List<Strike> strikes = new ArrayList<>();
+        Fault fault = CUT;
+        if (hasLeader) {
+            strikes.add(transferTo(side.getFirst(), fromNanos));
         }
-        Strike toSide = transferTo(side.getFirst(), fromNanos);
-        NodeId successor = voters.getLast();
-        return window.events()
-                .ofFailover(rng)
-                .filter(any -> rng.percent(Weights.LEARNER_CUT_IN_TRANSFER_PERCENT))
-                .map(event ->
-                        List.of(
-                                toSide,
-                                transferTo(successor, atNanos),
-                                cut.triggeredBy(triggerBefore(event, successor))))
-                .orElseGet(() -> List.of(toSide, cut));
-    }
-
-    private static Trigger triggerBefore(String event, NodeId node) {
-        return new Trigger(
-                event,
-                node,
-                /* nth= */ 1,
-                /* diskCalls= */ 0,
-                /* after= */ false,
-                /* delayNanos= */ 0,
-                /* inStart= */ false,
-                /* inRelay= */ false);
+        if (hasLeader
+                && allows(ONE_WAY_CUT)
+                && rng.percent(Weights.LEARNER_CUT_IN_TRANSFER_PERCENT)) {
+            strikes.add(transferTo(voters.getLast(), atNanos + Window.MILLI));
+            links = links.stream().filter(link -> side.contains(link.to())).toList();
+            fault = ONE_WAY_CUT;
+        }
+        strikes.add(
+                window.strike(atNanos, durationNanos, fault)
+                        .resolved(atNanos, Course.of(new Injection.Cut(links))));
+        return strikes;
     }
 
     private Strike transferTo(NodeId node, long atNanos) {

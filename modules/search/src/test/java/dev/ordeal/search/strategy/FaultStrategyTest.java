@@ -85,6 +85,30 @@ final class FaultStrategyTest {
                 });
     }
 
+    @Test
+    void theSideOfALearnerMayHearNothingWhileItsLeaderHandsOverToTheOtherSide() {
+        assertThat(draws(new MemberChanges(), 4))
+                .filteredOn(strikes -> strikes.size() > 3)
+                .anySatisfy(strikes -> {
+                    List<NodeId> side =
+                            List.of(
+                                    findInjection(strikes.get(0)).nodes().first(),
+                                    findInjection(strikes.get(1)).nodes().first());
+                    Strike handOver = strikes.get(2);
+                    Strike cut = strikes.get(3);
+                    assertThat(handOver.fault()).isEqualTo(Membership.TRANSFER);
+                    assertThat(handOver.atNanos()).isEqualTo(cut.atNanos() + Window.MILLI);
+                    assertThat(findInjection(handOver).nodes()).doesNotContainAnyElementsOf(side);
+                    assertThat(findInjection(cut))
+                            .isInstanceOfSatisfying(
+                                    Injection.Cut.class,
+                                    injection ->
+                                            assertThat(injection.links())
+                                                    .hasSize(4)
+                                                    .allMatch(link -> side.contains(link.to())));
+                });
+    }
+
     private static Injection findInjection(Strike strike) {
         return Objects.requireNonNull(strike.course()).steps().getFirst().injection();
     }
