@@ -562,11 +562,13 @@ public abstract class ClusterContract extends NodeLifeContract {
                 new Injection.Reconfigured(MembershipChange.REMOVE_ONE, new TreeSet<>(Set.of(N3)));
         Injection killed = new Killed(Set.of(N3));
         strike(removed);
-        assertThat(expectEffect(removed).evidence()).contains("leads [n1, n2]");
+        assertThat(expectEffect(removed).evidence())
+                .contains("is the leader, with the voters [n1, n2]");
         strike(killed);
         heal(killed);
         expectHealed(killed);
-        assertThat(expectEffect(removed).evidence()).contains("leads [n1, n2]");
+        assertThat(expectEffect(removed).evidence())
+                .contains("is the leader, with the voters [n1, n2]");
         heal(removed);
         expectHealed(removed);
         await("n3 knows that it votes", () -> of(statusOfAll(), N3).voters().contains(N3));
@@ -724,7 +726,9 @@ public abstract class ClusterContract extends NodeLifeContract {
             loop.runUntil(own.heal(first));
             ProbeResult healed = loop.runUntil(own.probe(first, false));
             assertThat(healed.asExpected()).as(healed.evidence()).isTrue();
-            assertThat(healed.evidence()).contains("n2 stays down: exit code 3, ");
+            assertThat(healed.evidence())
+                    .as(struck.evidence())
+                    .contains("n2 stays down: exit code 3, ");
             assertThat(own.lost()).containsExactly(N2);
 
             Injection second = flip(N3);
