@@ -67,13 +67,13 @@ final class ReleasedProjectIT extends StoredProjectTests {
                 .endsWith("exit code 1");
     }
 
-    /// Its search may also find other anomalies, which are new.
+    /// Its search may also find other anomalies, which are new. So is "data loss or stale read", which a known stale read does not cover.
     @Test
     void theNextNightKnowsTheFindings() throws Exception {
         assertThat(
                         ordeal(
                                 "nightly suite.yaml --budget 3m --date 2026-12-02 --revision two --results night"))
                 .contains("KNOWN a2bbb2c1cb", "KNOWN c9e11faba4")
-                .doesNotContainPattern("NEW .*(stale read|contradicting reads)");
+                .doesNotContainPattern("NEW .*register: (stale read|contradicting reads)");
     }
 }
