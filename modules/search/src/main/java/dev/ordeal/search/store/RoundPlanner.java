@@ -68,6 +68,8 @@ final class RoundPlanner {
         LEARNER
     }
 
+    private record Round(RoundKind kind, Window window) {}
+
     private final Swarm swarm;
     private final StateSizes sizes;
     private final CatchUpRounds catchUp;
@@ -131,16 +133,16 @@ final class RoundPlanner {
                         1L,
                         isStartExpensive() ? MAX_ROUNDS : rng.between(2, MAX_CHEAP_ROUNDS));
         long maxLoadNanos = isStartExpensive() ? computeMaxLoadNanos() : Long.MAX_VALUE;
-        List<Candidate> rounds = new ArrayList<>();
-        List<Window> windows = new ArrayList<>();
+        List<Candidate> loads = new ArrayList<>();
+        List<Round> rounds = new ArrayList<>();
         List<Strike> strikes = new ArrayList<>();
         long fromNanos = 0;
         NodeId laggard;
         do {
-            RoundKind kind = drawKind(space, nodes, rounds.size(), maxRounds, rng);
-            rounds.add(drawLoad(kind, nodes, electionNanos, rng));
-            Window window = budget.narrow(window(draws, rounds, fromNanos, electionNanos, rng));
-            windows.add(window);
+            RoundKind kind = drawKind(space, nodes, loads.size(), maxRounds, rng);
+            loads.add(drawLoad(kind, nodes, electionNanos, rng));
+            Window window = budget.narrow(window(draws, loads, fromNanos, electionNanos, rng));
+            rounds.add(new Round(kind, window));
             laggard =
                     kind == RoundKind.CATCH_UP && CatchUpStrikes.canUse(window.spec().faults())
                             ? rng.oneOf(window.spec().services().nodes())
@@ -152,14 +154,11 @@ final class RoundPlanner {
                 strikes.addAll(within(window, new Reactions(window).draw(draws.corpus())));
             }
             fromNanos = window.toNanos() + recoveryNanos;
-        } while (rounds.size() < maxRounds && fromNanos < maxLoadNanos);
+        } while (loads.size() < maxRounds && fromNanos < maxLoadNanos);
         Candidate load =
                 swarm.joined(
-                        rounds,
-                        recoveryNanos,
-                        CatchUpRounds.drawSettings(space.system(), rng),
-                        rng);
-        List<Arrival> arrivals = planArrivals(load, windows, strikes, recoveryNanos, rng);
+                        loads, recoveryNanos, CatchUpRounds.drawSettings(space.system(), rng), rng);
+        List<Arrival> arrivals = planArrivals(load, rounds, strikes, recoveryNanos, rng);
         Scenario plan =
                 sizes.withDrawnValueSize(
                         load.whole().withArrivals(arrivals), Weights.LONG_VALUES_PERCENT, rng);
@@ -195,9 +194,18 @@ final class RoundPlanner {
                             sizes.drawKeys(Weights.CATCH_UP_MANY_KEYS_PERCENT, rng),
                             rng);
             case LEARNER ->
-                    swarm.drawBusyRound(
-                            nodes, electionNanos, OptionalInt.of(KEYS_WITH_LEARNER), rng);
+                    onQuickMachines(
+                            swarm.drawBusyRound(
+                                    nodes, electionNanos, OptionalInt.of(KEYS_WITH_LEARNER), rng));
         };
+    }
+
+    /// On slow machines, a transfer of leadership would not finish before the old leader misses its followers.
+    private static Candidate onQuickMachines(Candidate round) {
+        Timing quick =
+                Objects.requireNonNull(round.whole().timing())
+                        .withSpeeds(Timing.CALM.latencyNanos(), Timing.CALM.syncNanos());
+        return new Candidate(round.whole().withTiming(quick), round.endNanos());
     }
 
     /// @param laggard the node that must catch up, if any
@@ -210,14 +218,11 @@ final class RoundPlanner {
 
     /// Plans the operations of all rounds, some of them in bursts around the strikes, and the reads in the pauses between them.
     private static List<Arrival> planArrivals(
-            Candidate load,
-            List<Window> windows,
-            List<Strike> strikes,
-            long recoveryNanos,
-            Rng rng) {
+            Candidate load, List<Round> rounds, List<Strike> strikes, long recoveryNanos, Rng rng) {
         List<Arrival> arrivals = new ArrayList<>();
         List<Arrival> own = List.of();
-        for (Window window : windows) {
+        for (Round round : rounds) {
+            Window window = round.window();
             arrivals.addAll(
                     planReadBack(
                             own,
@@ -225,10 +230,13 @@ final class RoundPlanner {
                             window.fromNanos() - recoveryNanos / 2,
                             window.fromNanos()));
             own = arrivals(load, window.fromNanos(), window.toNanos());
-            arrivals.addAll(
-                    rng.percent(Weights.BURSTS_PERCENT)
-                            ? Bursts.around(within(window, strikes), own, window)
-                            : own);
+            if (round.kind() == RoundKind.LEARNER) {
+                arrivals.addAll(Bursts.afterCuts(within(window, strikes), own, window));
+            } else if (rng.percent(Weights.BURSTS_PERCENT)) {
+                arrivals.addAll(Bursts.around(within(window, strikes), own, window));
+            } else {
+                arrivals.addAll(own);
+            }
         }
         arrivals.addAll(arrivals(load, load.endNanos(), Long.MAX_VALUE)); // For new tails.
         // A burst at the very beginning of a round may overtake the last reads of the pause.

@@ -1,6 +1,7 @@
 package dev.ordeal.search.strategy;
 
 import dev.ordeal.nemesis.fault.Control;
+import dev.ordeal.nemesis.fault.Partition;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.search.Rng;
 import dev.ordeal.workloads.plan.Arrival;
@@ -61,6 +62,33 @@ public final class Bursts {
             }
         }
         return bursts.arrivals;
+    }
+
+    /// Returns the same operations, with most of them moved into the half election that follows the beginning of a cut. Only then can
+    /// both of its sides have a leader. None comes shortly before a cut, because a write in flight blocks a transfer of leadership.
+    public static List<Arrival> afterCuts(
+            List<Strike> strikes, List<Arrival> arrivals, Window window) {
+        Rng rng = window.rng();
+        long burstNanos = window.electionNanos() / 2;
+        long restNanos = burstNanos / 10;
+        List<Long> cuts =
+                strikes.stream()
+                        .filter(strike -> strike.fault() instanceof Partition)
+                        .map(Strike::atNanos)
+                        .filter(at -> at + burstNanos < window.toNanos())
+                        .toList();
+        List<Arrival> moved = new ArrayList<>();
+        for (Arrival arrival : arrivals) {
+            boolean moves =
+                    cuts.stream().anyMatch(at -> Math.abs(arrival.atNanos() - at) < restNanos)
+                            || (!cuts.isEmpty() && rng.percent(Weights.BURST_AFTER_CUT_PERCENT));
+            moved.add(
+                    moves
+                            ? arrival.at(rng.oneOf(cuts) + rng.between(restNanos, burstNanos))
+                            : arrival);
+        }
+        moved.sort(Comparator.comparingLong(Arrival::atNanos));
+        return moved;
     }
 
     private void move(Predicate<Arrival> wanted, long most, long fromNanos, long toNanos) {

@@ -128,6 +128,7 @@ public final class Weights {
                     "hold");
 
     // Bursts
+    public static final int BURST_AFTER_CUT_PERCENT = 60;
     public static final int BURST_LATE_READS_PERCENT = 80;
     public static final int BURST_AT_ONE_NODE_PERCENT = 75;
 
@@ -213,7 +214,7 @@ public final class Weights {
     // LastingLearners
     public static final int DECIDING_LEARNER_PERCENT = 60;
     public static final int OTHER_LEARNER_PERCENT = 15;
-    public static final int LEARNER_CUTS_PERCENT = 70;
+    public static final int LEARNER_CUTS_PERCENT = 85;
     public static final int LEARNER_BESIDE_LEADER_PERCENT = 80;
     public static final int LEARNER_CUT_IN_TRANSFER_PERCENT = 70;
 
