@@ -35,6 +35,21 @@ final class RolesTest {
         assertThat(run(run, WITH_LEARNERS).violated()).isNotEmpty();
     }
 
+    /// The restarts of such a run would repair that node.
+    @Test
+    void aNodeThatCannotLeadAfterItsReturnIsFoundBeforeItIsRestarted() {
+        MutantRun run =
+                new MutantRun(
+                        RoleFlaw.READDED_NEVER_STANDS,
+                        "register",
+                        "membership,partition,kill",
+                        Setting.THREE_NODES,
+                        1);
+
+        assertThat(run(run, PromisingStore.BesideRemovedNodes.NAME).violated().toString())
+                .contains("unavailable majority", "none of them was the leader");
+    }
+
     @Test
     @Tag("nightly")
     void noChangeOfTheMembersConcernsAPermanentLearner() {

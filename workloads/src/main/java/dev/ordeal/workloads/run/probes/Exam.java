@@ -33,7 +33,7 @@ final class Exam {
     private static final long FIRST_WRITE_NANOS = 5_000_000_000L;
 
     /// `progress` counts on a node whose role has changed only after a calm second with a write.
-    private static final long MEMBERS_KNOWN_NANOS = 1_100_000_000L;
+    static final long MEMBERS_KNOWN_NANOS = 1_100_000_000L;
 
     private static final int MIN_VOTERS = 3;
 

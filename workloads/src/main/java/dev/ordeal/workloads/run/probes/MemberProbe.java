@@ -39,6 +39,8 @@ import java.util.function.Supplier;
 /// compared                  ^                                ^            ^
 /// ```
 ///
+/// The node that was added again must then lead, before a restart repairs what its removal has left in its memory.
+///
 /// A node recovers an old change from its snapshot, and a recent one from its log. So a second removal follows, with a restart
 /// right after its commit.
 ///
@@ -73,6 +75,8 @@ final class MemberProbe {
     private final LoadTime load;
     private final SpareKey spare;
     private final MemberLists lists;
+    private final Isolations isolations;
+    private final CatchUpProbe catchUpProbe;
 
     /// How long the first removal lasts without another fault. If the system promises that a removed node cannot disrupt the members,
     /// that node gets the time to try.
@@ -94,7 +98,11 @@ final class MemberProbe {
             Recorder recorder,
             ProbeCalls calls,
             ProbeStrikes strikes,
+            Isolations isolations,
+            CatchUpProbe catchUpProbe,
             LoadTime load) {
+        this.isolations = isolations;
+        this.catchUpProbe = catchUpProbe;
         this.planner = planner;
         this.members = planner.planMembers();
         this.cluster = cluster;
@@ -158,9 +166,27 @@ final class MemberProbe {
                                                 removal.voters,
                                                 leader,
                                                 members.rejoinsWithData())));
+        var isBack = added.thenCompose(leader -> add.get().thenApply(lifted -> leader));
+        return then(then(isBack, leader -> letLeadAgain(addition, leader)), addition::restart);
+    }
+
+    /// Makes the node that was added again the leader. One that was wiped has had a restart, so it is left out.
+    private CompletableFuture<Optional<NodeId>> letLeadAgain(Change addition, NodeId leader) {
+        if (!members.rejoinsWithData() || !cluster.roles().mayLead(addition.changed)) {
+            return completedFuture(Optional.of(leader));
+        }
+        Promotion promotion =
+                catchUpProbe.newPromotion(present ->
+                        lists.await(
+                                        status -> present.contains(status.node()),
+                                        isolations.computePatienceNanos())
+                                .thenApply(Optional::isPresent));
         return then(
-                added.thenCompose(leader -> add.get().thenApply(lifted -> leader)),
-                addition::restart);
+                lists.keepComparing(addition.isListed, Exam.MEMBERS_KNOWN_NANOS),
+                current ->
+                        promotion
+                                .runAsLeader(addition.changed, () -> completedFuture(null))
+                                .thenCompose(hasLed -> lists.compare(addition.isListed)));
     }
 
     /// Removes a node, and restarts the members before they can compact their logs. The load is paused for that.

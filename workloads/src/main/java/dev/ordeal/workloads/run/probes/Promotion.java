@@ -20,7 +20,7 @@ import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /// Makes a node the leader: by a transfer of leadership if the system has one and allows it, and otherwise by a [Takeover] with the requested faults.
-/// Each step waits for an acknowledged write, so it does not depend on the system's timeouts. The [CatchUpProbe] and the [Exam] share it.
+/// Each step waits for an acknowledged write, so it does not depend on the system's timeouts. The probes and the [Exam] share it.
 ///
 /// @param voters the nodes that count for a majority
 /// @param awaitWrite makes a change at one of the given nodes, and completes with whether one answered in time

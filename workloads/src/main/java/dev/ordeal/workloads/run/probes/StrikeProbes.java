@@ -77,7 +77,6 @@ final class StrikeProbes implements StrikeProber {
         this.turns = new ProbeTurns(calls, recorder, recovery, load, spec.cluster().isRealTime());
         ProbeStrikes strikes = new ProbeStrikes(scenario, cluster, recorder, load);
         this.retries = retries;
-        this.members = new MemberProbe(planner, spec, cluster, recorder, calls, strikes, load);
         this.isolations =
                 new Isolations(
                         scenario, planner, cluster, recorder, calls, recovery, load, strikes);
@@ -107,6 +106,17 @@ final class StrikeProbes implements StrikeProber {
                         isolations,
                         strikes,
                         retries);
+        this.members =
+                new MemberProbe(
+                        planner,
+                        spec,
+                        cluster,
+                        recorder,
+                        calls,
+                        strikes,
+                        isolations,
+                        catchUp,
+                        load);
         planned.stream().filter(this::isHeld).forEach(strike -> pending.add(strike.id()));
     }
 
