@@ -9,6 +9,7 @@ import dev.ordeal.checker.commit.ClusterFacts;
 import dev.ordeal.checker.commit.NodeFact;
 import dev.ordeal.checker.commit.NodeRule;
 import dev.ordeal.checker.commit.NodeStreams;
+import dev.ordeal.checker.events.MemberRequest;
 import dev.ordeal.checker.events.MemberRequest.Role;
 import dev.ordeal.checker.events.MembersSeen;
 import dev.ordeal.checker.history.History;
@@ -186,15 +187,19 @@ final class Followers {
                         List.of(last, NodeFact.of(furthest, "applied index " + furthest.index()))));
     }
 
-    /// Returns the end of the sentence for a node that is behind because it is no member; otherwise nothing.
+    /// Returns the end of the sentence for a node that is behind because it has not returned from its removal; otherwise nothing.
     private String explainRemoval(String node) {
-        boolean isRemoved =
+        boolean wasRemoved =
+                MemberRequest.allIn(history).stream()
+                        .anyMatch(request ->
+                                request.node().equals(node) && request.role() == Role.REMOVED);
+        boolean isUnlisted =
                 history.nemesis().reversed().stream()
                         .flatMap(event -> MembersSeen.of(event).stream())
                         .filter(seen -> seen.leader() != null)
                         .limit(1)
                         .anyMatch(seen -> seen.roleOf(node) == Role.REMOVED);
-        return isRemoved
+        return wasRemoved && isUnlisted
                 ? "; it was removed, and could not be added again. If a removed node must be wiped first, add rejoins_with_data: false under members"
                 : "";
     }

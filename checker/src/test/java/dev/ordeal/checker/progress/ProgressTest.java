@@ -7,6 +7,7 @@ import dev.ordeal.checker.RunRecord;
 import dev.ordeal.checker.Verdict;
 import dev.ordeal.checker.commit.Applied;
 import dev.ordeal.checker.commit.NodeStreams;
+import dev.ordeal.checker.events.MemberRequest;
 import dev.ordeal.checker.events.MembersSeen;
 import dev.ordeal.checker.history.HistoryBuilder;
 import dev.ordeal.checker.history.NemesisCodec;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ProgressTest {
@@ -174,9 +176,15 @@ class ProgressTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void theVerdictSaysIfANodeIsBehindBecauseItCouldNotBeAddedAgain(boolean isMember) {
+    @CsvSource({
+        "n1, false, add rejoins_with_data: false under members",
+        "n1, true, before the end",
+        "n3, false, before the end"
+    })
+    void theVerdictSaysIfANodeIsBehindBecauseItCouldNotBeAddedAgain(
+            String removed, boolean isMember, String end) {
         HistoryBuilder builder = new HistoryBuilder();
+        builder.nemesis(new MemberRequest(0, removed, MemberRequest.Role.REMOVED).toEvent());
         builder.nemesis(new MembersSeen(1, "n2", 1, List.of("n2", "n3"), List.of(), 0).toEvent());
         builder.nemesis(
                 new MembersSeen(
@@ -190,10 +198,7 @@ class ProgressTest {
 
         Verdict verdict = judgeAfter(builder, 4, true, applied("n1", 3), applied("n2", 5));
 
-        assertThat(verdict.sentence())
-                .startsWith("n1 ended at index 3")
-                .endsWith(
-                        isMember ? "before the end" : "add rejoins_with_data: false under members");
+        assertThat(verdict.sentence()).startsWith("n1 ended at index 3").endsWith(end);
     }
 
     @ParameterizedTest
