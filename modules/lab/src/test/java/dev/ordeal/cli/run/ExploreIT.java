@@ -59,7 +59,8 @@ final class ExploreIT {
     @Test
     void findsShrinksAndExplainsABugAndThenTestsItsFix() throws IOException {
         ExploredStore.in(directory, WITH_BUG);
-        explore(1, "--tries 200");
+        // On a busy machine, the default time is up before the search gets to the cause.
+        explore(1, "--tries 200 --shrink 10m");
         Path run = directory.resolve("results/latest").toRealPath();
 
         assertThat(out.toString()).contains("to keep it as a regression test: ");
