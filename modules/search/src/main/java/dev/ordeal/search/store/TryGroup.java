@@ -11,8 +11,8 @@ enum TryGroup {
     PROBES(0, 4),
     DRAWN(10, 1),
     REACTIVE(38, 3),
-    FOLLOW_UPS(15, 2),
-    FIRST_PASS(33, 3),
+    FOLLOW_UPS(18, 2),
+    FIRST_PASS(30, 3),
     MEMBERS(4, 2),
     /// These come when [they are due][dev.ordeal.search.planning.PreemptionTries#isDue].
     PREEMPTIONS(0, 2);

@@ -26,7 +26,7 @@ final class WorkSharesTest {
                 .allSatisfy((group, syscalls) ->
                         assertThat(syscalls / 100_000)
                                 .isBetween(group.percent - 1L, group.percent + 1L));
-        assertThat(TryGroup.REACTIVE.percent + TryGroup.FOLLOW_UPS.percent).isEqualTo(53);
+        assertThat(TryGroup.REACTIVE.percent + TryGroup.FOLLOW_UPS.percent).isEqualTo(56);
     }
 
     @Test
