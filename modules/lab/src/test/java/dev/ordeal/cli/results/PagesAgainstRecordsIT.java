@@ -143,23 +143,24 @@ final class PagesAgainstRecordsIT {
 
     @Test
     void nightsInWhichABugGoesAndComesBack() throws Exception {
-        // Needs a bug with the same id for every seed, because night 3 retests only one id.
-        JsonNode id = runNight(2, ", bug: swapped-replies").at("/signatures/0/id");
+        // Each class of damage is a bug of its own, so the planted bug must do only one class.
+        JsonNode signatures = runNight(2, ", bug: term-reset").path("signatures");
+        List<JsonNode> ids = signatures.valueStream().map(seen -> seen.path("id")).toList();
         runNight(3, "");
         tab.open(project.resolve("results/index.html"), 1400);
         assertThat(tab.texts("#signatures .bug").getFirst()).isEqualTo("None.");
         assertThat(tab.texts("#gone dd").getFirst()).contains("night 2027-01-03");
 
         for (int day : List.of(4, 5)) {
-            JsonNode night = runNight(day, ", bug: swapped-replies");
+            JsonNode night = runNight(day, ", bug: term-reset");
             assertThat(night.path("signatures"))
                     .extracting(seen -> seen.path("id"))
-                    .containsExactly(id);
+                    .containsExactlyElementsOf(ids);
             tab.open(project.resolve("results/nights/2027-01-0%s/index.html".formatted(day)), 1400);
             assertThat(tab.texts(day == 4 ? "#back h3" : "#known h3"))
                     .singleElement()
                     .asString()
-                    .contains(id.asText(), "planted: swapped-replies");
+                    .contains(ids.getFirst().asText(), "planted: term-reset");
             assertThat(tab.texts(".banner .summary").getFirst())
                     .startsWith(night.at("/campaigns/0/runs") + " runs");
         }
@@ -179,7 +180,7 @@ final class PagesAgainstRecordsIT {
                 """
                 gone_after: 1
                 campaigns:
-                  sim: {run: register, cluster: sim, nodes: 3, faults: ["partition,kill"], time: 4s, rate: 30, runs: 2%s}
+                  sim: {run: register, cluster: sim, nodes: 3, faults: ["partition,kill"], time: 4s, rate: 30, runs: 2, ignore: [invariants]%s}
                 """
                         .formatted(options));
         ordeal("nightly suite.yaml --date 2027-01-0%s --revision r%1$s".formatted(day));
