@@ -133,13 +133,18 @@ final class RoundPlanner {
                         1L,
                         isStartExpensive() ? MAX_ROUNDS : rng.between(2, MAX_CHEAP_ROUNDS));
         long maxLoadNanos = isStartExpensive() ? computeMaxLoadNanos() : Long.MAX_VALUE;
+        RunSpec cluster = swarm.calm(nodes, Window.SECOND).whole().spec().with(space.faults(nodes));
+        boolean hasLearnerRounds = LastingLearners.mayDecideMajority(cluster);
         List<Candidate> loads = new ArrayList<>();
         List<Round> rounds = new ArrayList<>();
         List<Strike> strikes = new ArrayList<>();
         long fromNanos = 0;
         NodeId laggard;
         do {
-            RoundKind kind = drawKind(space, nodes, loads.size(), maxRounds, rng);
+            RoundKind kind =
+                    hasLearnerRounds && loads.size() % 2 == 0
+                            ? RoundKind.LEARNER
+                            : drawKind(space, nodes, loads.size() + 1 == maxRounds, rng);
             loads.add(drawLoad(kind, nodes, electionNanos, rng));
             Window window = budget.narrow(window(draws, loads, fromNanos, electionNanos, rng));
             rounds.add(new Round(kind, window));
@@ -168,15 +173,10 @@ final class RoundPlanner {
                 .continued(0, strikes, load.endNanos());
     }
 
-    /// @param round counts the rounds of the try from 0
-    private RoundKind drawKind(Space space, int nodes, int round, long maxRounds, Rng rng) {
-        RunSpec cluster = swarm.calm(nodes, Window.SECOND).whole().spec().with(space.faults(nodes));
-        if (round % 2 == 0 && LastingLearners.mayDecideMajority(cluster)) {
-            return RoundKind.LEARNER;
-        }
+    private static RoundKind drawKind(Space space, int nodes, boolean isLastRound, Rng rng) {
         // The exam shows a transfer that hangs, unless an election of a later round cures it.
         int catchUpPercent =
-                round + 1 == maxRounds
+                isLastRound
                         ? Weights.CATCH_UP_LAST_ROUNDS_PERCENT
                         : Weights.CATCH_UP_ROUNDS_PERCENT;
         return nodes >= 3 && CatchUpRounds.arePossibleIn(space) && rng.percent(catchUpPercent)

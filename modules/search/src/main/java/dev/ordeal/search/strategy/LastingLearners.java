@@ -9,6 +9,7 @@ import dev.ordeal.nemesis.fault.Membership;
 import dev.ordeal.nemesis.fault.Partition;
 import dev.ordeal.nemesis.fault.Strike;
 import dev.ordeal.search.Rng;
+import dev.ordeal.workloads.plan.Disruptions;
 import dev.ordeal.workloads.plan.Goals;
 import dev.ordeal.workloads.plan.RunSpec;
 import java.util.ArrayList;
@@ -97,23 +98,31 @@ public record LastingLearners(Window window) {
                 allows(Membership.TRANSFER) && rng.percent(Weights.LEARNER_BESIDE_LEADER_PERCENT);
         long atNanos = fromNanos + (hasLeader ? window.electionNanos() / 3 : 0);
         long durationNanos = rng.between(2 * window.electionNanos(), 3 * window.electionNanos());
-        List<Link> links = Link.around(side, listNodes());
-        List<Strike> strikes = new ArrayList<>();
-        Fault fault = CUT;
-        if (hasLeader) {
-            strikes.add(transferTo(side.getFirst(), fromNanos));
+        if (!hasLeader) {
+            return List.of(cutOff(side, atNanos, durationNanos));
         }
-        if (hasLeader
-                && allows(ONE_WAY_CUT)
-                && rng.percent(Weights.LEARNER_CUT_IN_TRANSFER_PERCENT)) {
-            strikes.add(transferTo(voters.getLast(), atNanos + Window.MILLI));
-            links = links.stream().filter(link -> side.contains(link.to())).toList();
-            fault = ONE_WAY_CUT;
+        Strike transfer = transferTo(side.getFirst(), fromNanos);
+        if (!allows(ONE_WAY_CUT) || !rng.percent(Weights.LEARNER_CUT_IN_TRANSFER_PERCENT)) {
+            return List.of(transfer, cutOff(side, atNanos, durationNanos));
         }
-        strikes.add(
-                window.strike(atNanos, durationNanos, fault)
-                        .resolved(atNanos, Course.of(new Injection.Cut(links))));
-        return strikes;
+        return List.of(
+                transfer,
+                transferTo(voters.getLast(), atNanos + Window.MILLI),
+                cutInbound(side, atNanos, durationNanos));
+    }
+
+    private Strike cutOff(List<NodeId> side, long atNanos, long durationNanos) {
+        return window.strike(atNanos, durationNanos, CUT)
+                .resolved(atNanos, new Disruptions(listNodes()).cutOff(side));
+    }
+
+    private Strike cutInbound(List<NodeId> side, long atNanos, long durationNanos) {
+        List<Link> inbound =
+                Link.around(side, listNodes()).stream()
+                        .filter(link -> side.contains(link.to()))
+                        .toList();
+        return window.strike(atNanos, durationNanos, ONE_WAY_CUT)
+                .resolved(atNanos, Course.of(new Injection.Cut(inbound)));
     }
 
     private Strike transferTo(NodeId node, long atNanos) {
