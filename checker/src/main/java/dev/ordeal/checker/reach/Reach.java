@@ -265,17 +265,20 @@ public final class Reach {
                                     byObstacle
                                             .computeIfAbsent(obstacle, first -> new ArrayList<>())
                                             .add(fault),
-                            () -> findFinalDuds(fault).ifPresent(gaps::add));
+                            () -> findFinalDuds(fault, records).ifPresent(gaps::add));
         }
         byObstacle.forEach((obstacle, faults) -> gaps.add(new Gap.FaultsMissed(faults, obstacle)));
         return gaps;
     }
 
-    private Optional<Gap> findFinalDuds(RequestedFault fault) {
+    /// Finds whether a fault has stopped working. Strikes that damage data are left out: Ordeal itself withholds the damage once a
+    /// minority of the replicas has it.
+    static Optional<Gap> findFinalDuds(RequestedFault fault, List<StrikeRecord> records) {
         List<StrikeRecord> own =
                 records.stream()
                         .filter(strike ->
                                 fault.includes(strike.fault().kind(), strike.fault().variant()))
+                        .filter(strike -> !strike.effects().has(StrikeEffect.DAMAGES_DATA))
                         .toList();
         int duds = (int) own.reversed().stream().takeWhile(strike -> !strike.effective()).count();
         return duds >= FEW_DUDS && 2 * duds >= own.size()
