@@ -71,6 +71,15 @@ final class PeersIT {
     }
 
     @Test
+    void aBrokenLeaderQueryIsQuotedWhenNoNodeLeads() throws IOException {
+        String brokenQuery =
+                BY_ARGUMENTS.replace("{log: elected}", "[sh, -c, 'echo no socket >&2; exit 3']");
+
+        assertThat(store("/{key}", brokenQuery).ordeal(255, "try --start-timeout 2s" + WHERE))
+                .contains("no node leads", "the leader query of n1 failed: exit code 3: no socket");
+    }
+
+    @Test
     void aWrongPointerIsAnErrorOfTheDescription() throws IOException {
         assertThat(store("/value", BY_ARGUMENTS).ordeal(255, RUN))
                 .contains(

@@ -2,6 +2,7 @@ package dev.ordeal.descriptions.yaml;
 
 import dev.ordeal.descriptions.yaml.LeaderAnswer.Meaning;
 import dev.ordeal.nemesis.NodeId;
+import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.system.FormsCluster;
 import dev.ordeal.nemesis.system.Launch;
 import dev.ordeal.nemesis.system.NodeStatus;
@@ -186,19 +187,36 @@ final class Formation {
         // A request is simply repeated until it succeeds, so it need not wait for a log that may be
         // buffered.
         if (joinsInTurn() && (leaders != null || needsLeader())) {
-            leader =
-                    cluster.await(
-                            failure,
-                            () ->
-                                    NodeStatus.newestLeader(cluster.leaders())
-                                            .orElseThrow(() ->
-                                                    new IOException(
-                                                            "no node leads, as far as the description tells"))
-                                            .node());
+            leader = awaitLeader(failure, cluster, leaders);
         }
         if (!part.arguments.isEmpty() && !part.atEveryStart) {
             cluster.changeCommand(node);
         }
+    }
+
+    /// If no node leads in time, the failure quotes the answer of the first node, because the query itself may be broken.
+    private static NodeId awaitLeader(
+            String failure, FormsCluster.Started cluster, @Nullable Leaders leaders)
+            throws InterruptedException {
+        try {
+            return cluster.await(failure, () -> requireLeader(cluster));
+        } catch (ClusterException e) {
+            boolean hasTimedOut = e.getCause() instanceof IOException;
+            if (leaders == null || !hasTimedOut) {
+                throw e;
+            }
+            Placement first = cluster.outside(cluster.nodes().getFirst());
+            throw new ClusterException(
+                    e.getMessage() + "; " + leaders.describeAnswer(first, QUERY_TIMEOUT), e);
+        }
+    }
+
+    private static NodeId requireLeader(FormsCluster.Started cluster)
+            throws IOException, InterruptedException {
+        return NodeStatus.newestLeader(cluster.leaders())
+                .orElseThrow(
+                        () -> new IOException("no node leads, as far as the description tells"))
+                .node();
     }
 
     private static Optional<NodeId> leaderBeside(NodeId node, FormsCluster.Started cluster)

@@ -96,6 +96,18 @@ final class Leaders {
                 .orElse(new LeaderAnswer(Meaning.DOES_NOT_LEAD, 0));
     }
 
+    /// Asks the node once more, and returns a clause for the user that quotes its answer or the error.
+    String describeAnswer(Placement node, Duration timeout) {
+        try {
+            String answer = question.run(node, question.patience(timeout));
+            return "%s answered the leader query with \"%s\""
+                    .formatted(node.id(), shortened(answer));
+        } catch (IOException e) {
+            return "the leader query of %s failed: %s"
+                    .formatted(node.id(), shortened(String.valueOf(e.getMessage())));
+        }
+    }
+
     /// Reads the text of the answer yes. Without more, the node leads; but a text may also name the leader.
     LeaderAnswer read(String answer, Placement node, long nowNanos) {
         String text = answer.strip();

@@ -83,7 +83,7 @@ record Question(boolean isUrl, List<Template> words, UserCommands commands, Stri
         if (exit.code() == Shell.Exit.TIMED_OUT) {
             throw new IOException(
                     String.join(" ", command)
-                            + " did not end in time: it must not wait for anything, such as a password");
+                            + " did not end in time: it must not wait for anything, such as a password or an election");
         }
         if (exit.code() == NOT_FOUND) {
             throw new IOException(
