@@ -166,6 +166,20 @@ final class ExamplesIT {
     }
 
     @Execution(ExecutionMode.CONCURRENT)
+    @Test
+    void aRunThatFailsToStartBecomesTheLatest() throws IOException {
+        assumePrograms("python3");
+        assertThat(ordeal("init", "--example", folder.toString())).isZero();
+        Files.writeString(folder.resolve("server.py"), "raise SystemExit('no licence')");
+
+        assertThat(run(folder.resolve("ordeal.yaml"), "--nodes", "1")).isEqualTo(255);
+
+        assertThat(folder.resolve("results/latest/nodes/n1/node.log"))
+                .content()
+                .contains("no licence");
+    }
+
+    @Execution(ExecutionMode.CONCURRENT)
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
