@@ -108,13 +108,13 @@ public final class InitCommand extends OrdealCommand {
             files.put(folder.resolve(file(server)), resource(source));
         }
         write(files);
-        String run = Program.command("run", "register", "--system", yaml.normalize());
         if (example) {
+            String run = Program.command("run", "register", "--system", yaml.normalize());
             out().println("run it: " + run + " --faults partition");
         } else {
             out().printf(
                             "next: in %s, set start to the command that starts your system; change the client so that it calls your system; then run: %s%n",
-                            yaml.normalize(), run);
+                            yaml.normalize(), Program.command("try", "--system", yaml.normalize()));
         }
         return 0;
     }

@@ -40,6 +40,14 @@ links: proxy
 # "http://{ip}:{client}/health", or a list with a command.
 ready: tcp
 
+# How Ordeal finds the leader, for faults such as kill:leader: a line that a new leader logs, a URL, or a list with a command.
+# leader: {log: "became the leader"}
+# failover: true        # another node takes over from an isolated leader
+
+# How the cluster forms, if start does not list the members. n1 gets the arguments of bootstrap, and the others those of join.
+# bootstrap: {args: [--new]}
+# join: {args: [--join, "{leader:client}"]}
+
 # The command that starts the client program, which calls your system.
 client: [CLIENT]
 
