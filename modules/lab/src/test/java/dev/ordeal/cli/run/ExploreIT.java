@@ -82,7 +82,7 @@ final class ExploreIT {
     @Test
     void aResumedSearchMakesTheTriesOfAnUnbrokenOne() throws IOException {
         ExploredStore.in(directory, CORRECT);
-        explore(0, "--tries 14");
+        explore(0, "--tries 24");
         Path journal =
                 Folders.list(directory.resolve("results/searches"))
                         .getFirst()
@@ -90,12 +90,12 @@ final class ExploreIT {
         String unbroken = Files.readString(journal);
         Files.writeString(journal, unbroken.substring(0, unbroken.length() * 2 / 3));
 
-        explore(0, "--tries 14 --resume");
+        explore(0, "--tries 24 --resume");
 
         assertThat(journal).hasContent(unbroken);
         assertThat(unbroken).contains("a crash after \\\"write new\\\" of an append");
         assertThat(out.toString())
-                .contains("Reached: a node called fsync", "VALID: no violation in 14 tries");
+                .contains("Reached: a node called fsync", "VALID: no violation in 24 tries");
         assertThat(directory.resolve("results/runs")).doesNotExist();
     }
 
@@ -113,8 +113,8 @@ final class ExploreIT {
         assertThat(out.toString())
                 .contains(
                         "it answered nothing with the drawn latencies",
-                        "too few operations succeeded",
-                        " 0 failed");
+                        "too few operations succeeded")
+                .doesNotContain("aborted");
     }
 
     private void beforeListening(String code) throws IOException {
@@ -207,7 +207,7 @@ final class ExploreIT {
 
         assertThat(out.toString())
                 .containsOnlyOnce("Tries: ")
-                .contains("-merged/index.html", "VALID: no violation in 16 tries");
+                .contains("-merged-2/index.html", "VALID: no violation in 16 tries");
     }
 
     @Test

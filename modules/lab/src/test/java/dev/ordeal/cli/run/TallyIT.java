@@ -83,7 +83,7 @@ final class TallyIT {
                         List.of(
                                 interrupted(RUN + "1..1000", "seed 1: .*"),
                                 ordeal("merge --results run"),
-                                interrupted(EXPLORE, ".*\\b([6-9]|\\d\\d+) tries, .*"),
+                                interrupted(EXPLORE, ".*\\b([6-9]|\\d\\d+) tries .*"),
                                 ordeal("merge --results explore"),
                                 interrupted("retest " + planOfARun(), "retesting .*")))
                 .allSatisfy(output ->
