@@ -125,6 +125,10 @@ final class SearchTriage {
         private final List<String> hidden = new ArrayList<>();
         private final int index;
 
+        /// Whether the try has shown that the nodes lose their state in a restart. Its other violations then count as results of that,
+        /// because the tries without restarts will show those that are not.
+        private boolean hasShownLossOfMemory;
+
         private OfTry(int index) {
             this.index = index;
         }
@@ -261,6 +265,9 @@ final class SearchTriage {
                 String what,
                 Suspects suspects)
                 throws InterruptedException {
+            if (hasShownLossOfMemory) {
+                return Novelty.KNOWN;
+            }
             long cpuSeconds = cpuSeconds();
             Triage triage = triage().suspecting(suspects).cuttingAt(cut);
             Triaged found = triage.recognizeAtOnce(plan, suspect, judgement).orElse(null);
@@ -298,6 +305,7 @@ final class SearchTriage {
             switch (found) {
                 case Confirmed confirmed -> {
                     hasNewBug |= !isLossOfMemory;
+                    hasShownLossOfMemory |= isLossOfMemory;
                     page.explain(confirmed);
                     listener.found(confirmed);
                 }
