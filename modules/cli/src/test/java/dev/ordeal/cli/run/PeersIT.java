@@ -76,7 +76,9 @@ final class PeersIT {
                 BY_ARGUMENTS.replace("{log: elected}", "[sh, -c, 'echo no socket >&2; exit 3']");
 
         assertThat(store("/{key}", brokenQuery).ordeal(255, "try --start-timeout 2s" + WHERE))
-                .contains("no node leads", "the leader query of n1 failed: exit code 3: no socket");
+                .contains(
+                        "no node leads",
+                        "the leader query of n1 ended with: exit code 3: no socket");
     }
 
     @Test

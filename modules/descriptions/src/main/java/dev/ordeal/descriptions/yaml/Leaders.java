@@ -103,7 +103,7 @@ final class Leaders {
             return "%s answered the leader query with \"%s\""
                     .formatted(node.id(), shortened(answer));
         } catch (IOException e) {
-            return "the leader query of %s failed: %s"
+            return "the leader query of %s ended with: %s"
                     .formatted(node.id(), shortened(String.valueOf(e.getMessage())));
         }
     }
