@@ -184,12 +184,11 @@ public final class Session {
         try {
             RecordDigests.failed(directory, Failure.inOneLine(failure));
             QuotedSecrets.complete(directory);
-            // After a failed start, the user looks for its logs, and not for those of the run
-            // before.
+            addToSite();
+            // Point results/latest here, so that the user does not read an earlier run's logs.
             if (!options.purpose().isTentative()) {
                 directory.publish();
             }
-            addToSite();
         } catch (RecordException e) {
             failure.addSuppressed(e);
         }
