@@ -271,8 +271,8 @@ public final class Reach {
         return gaps;
     }
 
-    /// Finds whether a fault has stopped working. Strikes that damage data are left out: Ordeal itself withholds the damage once a
-    /// minority of the replicas has it.
+    /// Returns a gap if the last strikes of a fault had no effect. It ignores strikes that damage data, because Ordeal withholds damage
+    /// that would reach more than a minority of the replicas.
     static Optional<Gap> findFinalDuds(RequestedFault fault, List<StrikeRecord> records) {
         List<StrikeRecord> own =
                 records.stream()

@@ -125,8 +125,8 @@ final class SearchTriage {
         private final List<String> hidden = new ArrayList<>();
         private final int index;
 
-        /// Whether the try has shown that the nodes lose their state in a restart. Its other violations then count as results of that,
-        /// because the tries without restarts will show those that are not.
+        /// Whether the try has shown that the nodes lose their state in a restart. If so, its remaining violations are not triaged, because
+        /// the lost state has probably caused them. Later tries have no restarts, and can still find unrelated bugs.
         private boolean hasShownLossOfMemory;
 
         private OfTry(int index) {

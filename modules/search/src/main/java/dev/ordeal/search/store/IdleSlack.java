@@ -95,7 +95,7 @@ final class IdleSlack {
         return withSlack(plan, SLOW_HEALING_SLACK_NANOS, Period.SLOW_HEALING);
     }
 
-    /// Removes the slack of a plan from an earlier search, unless this one allows it too.
+    /// Removes the slack from a plan that an earlier search made, unless the current search allows slack too.
     Candidate removeUnlessAllowed(Candidate plan) {
         Timing timing = plan.whole().timing();
         return isAllowed() || timing == null

@@ -29,16 +29,17 @@ final class ProbedTries {
     private int tries;
     private int lastGeneration = -1;
 
-    /// The ids of the mistakes that a probed try has tested, and of those for which it has shown that the system has no opportunity.
+    /// The ids of the mistakes that a probed try has tested.
     private final Set<String> tested = new HashSet<>();
 
+    /// The ids of the mistakes for which a probed try has shown that this system has no opportunity.
     private final Set<String> waived = new HashSet<>();
 
     ProbedTries(Swarm swarm) {
         this.swarm = swarm;
     }
 
-    /// Whether the next try of a generation is a probed one. Only the first that asks can be.
+    /// Claims the next try as a probed one if that is still needed, and returns whether it did. Only the first call of a generation can.
     ///
     /// @param generation the index of its first try
     boolean takeTurn(int generation, Space space, int nodes) {

@@ -86,7 +86,8 @@ final class RoundPlanner {
         this.catchUp = catchUp;
     }
 
-    /// Whether a search has a simulation, and a load that it may shape. The price of test commands is in the commands.
+    /// Whether tries can have rounds: the cluster must be simulated, and the search must be free to shape the load. With test commands,
+    /// rounds would save nothing, because the commands cost more than the start.
     static boolean isPossibleIn(Space space) {
         return space.base().cluster().isVirtual()
                 && space.base().workload().own().map(OwnLoad::pace).isEmpty();

@@ -262,8 +262,8 @@ public final class StorePlanner implements TryPlanner {
         return new Candidate(drawn.whole().withStrikes(others), drawn.endNanos());
     }
 
-    /// The strikes of probes, and those that last until the cluster serves, do not come at their planned times. Their rare events still get
-    /// reactions, and the next try that shows one is kept for it.
+    /// A try cannot be continued if it has probes, or strikes that last until the cluster serves, because those do not keep their planned
+    /// times. The search still reacts to its rare events, and keeps the next try that shows such an event and can be continued.
     @Override
     public boolean canContinue(int index) {
         return switch (kindOf(index)) {

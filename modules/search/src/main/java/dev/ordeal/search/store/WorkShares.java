@@ -22,7 +22,8 @@ final class WorkShares {
 
     private double totalAssumedCost;
 
-    /// Selects the group of the next try. Half of that try counts already, so that an expensive group does not start too early.
+    /// Selects the group that is furthest behind its share. The comparison adds half the cost of its next try, so that an expensive group
+    /// does not start too early.
     ///
     /// @param weights the share of each group; 0 if it cannot have the try
     TryGroup select(ToDoubleFunction<TryGroup> weights) {
