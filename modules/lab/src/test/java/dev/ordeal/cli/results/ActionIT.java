@@ -147,8 +147,11 @@ final class ActionIT {
     }
 
     @Test
-    void theNextNightKnowsTheBugAndTheCorpus() throws Exception {
-        String id = Signatures.read(project().resolve("results")).all().getFirst().signature().id();
+    void theNextNightKnowsTheBugsAndTheCorpus() throws Exception {
+        List<String> ids =
+                Signatures.read(project().resolve("results")).all().stream()
+                        .map(bug -> bug.signature().id())
+                        .toList();
         Path checkout = runner.resolve("another checkout");
         Path results = checkout.resolve("results");
         Folders.copyAll(STORE, checkout);
@@ -159,9 +162,10 @@ final class ActionIT {
 
         assertThat(Night.all(results)).hasSize(2);
         assertThat(Night.all(results).getLast().signatures())
-                .singleElement()
-                .extracting(Night.Seen::id, Night.Seen::state)
-                .containsExactly(id, Night.State.KNOWN);
+                .isNotEmpty()
+                .allMatch(bug -> bug.state() == Night.State.KNOWN)
+                .extracting(Night.Seen::id)
+                .containsExactlyInAnyOrderElementsOf(ids);
     }
 
     @Test

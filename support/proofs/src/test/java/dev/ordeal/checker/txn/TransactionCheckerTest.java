@@ -588,7 +588,7 @@ final class TransactionCheckerTest {
                         lists(txn("1", 0, 9, "[append, x, 1]"), txn("2", 0, 9, "[append, x, 1]"))
                                 .undecided())
                 .hasValue(
-                        "1 was written to x by operation 0 and by operation 1: so it is unknown which of them a read saw; let every write have a value of its own");
+                        "1 was written to key x by operation 0 and by operation 1: so it is unknown which of them a read saw; let every write have a value of its own");
         assertThat(lists(txn("1", 0, 9, "[w, x, 1]")).undecided())
                 .hasValue("T0 does more than append or read lists");
     }
