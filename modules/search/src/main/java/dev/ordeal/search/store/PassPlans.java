@@ -27,7 +27,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/// Builds the tries of the [FirstPass] from [rounds][PassRounds], and estimates their cost.
+/// Builds the tries of the [FirstPass] from [rounds][PassRounds], and estimates their cost. A try begins with a load without faults. Its
+/// rounds hit one node wherever they can choose, and that node gets the [exam][ExamPlan] or, in a system that does not elect, a restart.
 ///
 /// Costs are counted in *units*: a unit is the time of an election, or 15 operations.
 record PassPlans(Space space, Swarm swarm, PassRounds rounds) {
