@@ -40,14 +40,16 @@ public final class SparkDriver {
             sun.nio.ch sun.nio.cs sun.security.action sun.security.krb5 sun.util.calendar
             """;
 
-    /// The options of the launcher for simulations. Only Linux has huge pages.
+    /// The options of the launcher for simulations. Only Linux has huge pages. SLF4J must not warn that it finds both Spark's
+    /// provider and ours.
     private static final List<String> FOR_SIMULATIONS =
             List.of(
                     "-XX:+IgnoreUnrecognizedVMOptions",
                     "-XX:+UseTransparentHugePages",
                     "-XX:+UseParallelGC",
                     "-XX:InlineSmallCode=1000",
-                    "-XX:LoopUnrollLimit=20");
+                    "-XX:LoopUnrollLimit=20",
+                    "-Dslf4j.internal.verbosity=ERROR");
 
     private SparkDriver() {}
 
