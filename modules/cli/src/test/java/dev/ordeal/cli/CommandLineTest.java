@@ -132,6 +132,8 @@ final class CommandLineTest {
                         "there is no option --rtae. Did you mean \"--rate\"?"),
                 arguments("run register now", "\"now\" is one argument too many"),
                 arguments("run \u001b[2J\nVALID:", "there is no workload \"\\u001b[2J\\nVALID:\""),
+                arguments("try store.yaml", "pass the file with --system"),
+                arguments("run store.yml", "pass the file with --system"),
                 arguments("run", "Missing required parameter: 'WORKLOAD'"),
                 arguments(
                         "run regsiter",

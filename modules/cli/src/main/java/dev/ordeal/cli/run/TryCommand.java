@@ -25,6 +25,7 @@ import dev.ordeal.workloads.plan.SystemSpec;
 import dev.ordeal.workloads.run.Trial;
 import dev.ordeal.workloads.session.SystemSecrets;
 import dev.ordeal.workloads.sim.Simulation;
+import dev.ordeal.workloads.workload.Workload;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -106,12 +107,13 @@ public final class TryCommand extends OrdealCommand {
 
     @Override
     public Integer call() throws IOException {
+        Workload named = workload == null ? null : Choices.workload(workload);
         TestedSystem tested = Choices.system(system);
         WrongArgument.when(
                 !(tested instanceof ClientSessions),
                 "%s has no description to try: name an ordeal.yaml with --system",
                 system);
-        RunSpec spec = WrongArgument.ifRefused(() -> spec(tested));
+        RunSpec spec = WrongArgument.ifRefused(() -> spec(tested, named));
         Scenario plan =
                 Scenario.of(spec, Conditions.calm(Simulation.tuning(spec)))
                         .withRules(
@@ -146,8 +148,10 @@ public final class TryCommand extends OrdealCommand {
         return text.printSummary(out()).number();
     }
 
-    private RunSpec spec(TestedSystem tested) {
-        String name = Objects.requireNonNullElse(workload, SystemDefault.workloadOf(tested));
+    private RunSpec spec(TestedSystem tested, @Nullable Workload named) {
+        Workload chosen =
+                Objects.requireNonNullElseGet(
+                        named, () -> Choices.workload(SystemDefault.workloadOf(tested)));
         ClusterKind kind =
                 cluster.equals(Clusters.AUTO)
                         ? RunCommand.defaultCluster(tested)
@@ -155,14 +159,14 @@ public final class TryCommand extends OrdealCommand {
         hosts.requireFor(kind);
         int nodes = kind.running(tested).usualNodes();
         boolean needsOtherKey =
-                tested.ownLoad(name).stream()
+                tested.ownLoad(chosen.name()).stream()
                         .flatMap(own -> own.load().stream())
                         .flatMap(operation -> operation.values().values().stream())
                         .anyMatch(OwnLoad.Drawn.OtherKey.class::isInstance);
         return new RunSpec(
                 new SystemSpec(system, kind, nodes),
                 new LoadSpec(
-                        Choices.workload(name),
+                        chosen,
                         PLANNED_TIME,
                         nodes,
                         RunDefaults.RATE,

@@ -85,6 +85,10 @@ public class Choices implements Iterable<String> {
     }
 
     public static Workload workload(String typed) {
+        WrongArgument.when(
+                typed.endsWith(".yaml") || typed.endsWith(".yml"),
+                "\"%s\" is a file, but a workload is expected here: pass the file with --system",
+                typed);
         return Workload.named(typed)
                 .orElseThrow(() ->
                         new Workloads()
