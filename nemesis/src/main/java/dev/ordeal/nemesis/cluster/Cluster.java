@@ -104,6 +104,14 @@ public interface Cluster extends AutoCloseable {
         return true;
     }
 
+    /// Finds out why there are no [#leaders], and completes with a clause for the user.
+    default CompletableFuture<String> explainNoLeader() {
+        return CompletableFuture.completedFuture("no node says that it does");
+    }
+
+    /// Shows a sentence to the user who watches the run, if there is one.
+    default void note(String sentence) {}
+
     /// Why this cluster lacks a control, in one sentence; empty if it has it.
     Optional<String> whyMissing(Control control);
 

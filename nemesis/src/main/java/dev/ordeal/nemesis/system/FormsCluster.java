@@ -19,6 +19,9 @@ public interface FormsCluster {
         /// The nodes that claim to lead. Empty unless the system has [Leadership].
         List<NodeStatus> leaders() throws InterruptedException;
 
+        /// Returns a clause for the user that says why there are no [#leaders].
+        String explainNoLeader();
+
         /// Repeats the attempt until it succeeds. The start fails if that takes too long, or if a node exits.
         ///
         /// @param failure how the error message then begins

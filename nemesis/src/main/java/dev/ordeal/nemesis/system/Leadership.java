@@ -4,12 +4,21 @@ import dev.ordeal.nemesis.NodeId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /// A system whose nodes report the leader and their progress. Faults that aim at the leader need it.
 public interface Leadership {
     /// The status that the node reports. Unknown parts are 0 or empty.
     NodeStatus status(Placement node, Duration timeout) throws IOException;
+
+    /// Asks the node once more after no node has claimed to lead, and returns its answer as text for the user. Returns empty if the
+    /// node is not one of those that can lead.
+    ///
+    /// @throws IOException if the query fails, with the reason
+    default Optional<String> quoteStatus(Placement node, Duration timeout) throws IOException {
+        return Optional.of(status(node, timeout).leads() ? "leader" : "not the leader");
+    }
 
     /// The lines that a node logs when it becomes the leader. If there are any, the cluster finds the leader in the
     /// logs, and never calls [#status]. The term is the group `term` or the only group, if the pattern has one.

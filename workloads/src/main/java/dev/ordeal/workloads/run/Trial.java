@@ -95,6 +95,9 @@ public final class Trial {
             loop.runUntil(cluster.start());
             electedByNanos = loop.nanos() + FIRST_ELECTION.toNanos();
             sendAll();
+            if (cluster.tellsLeaders() && !awaitLeader()) {
+                checks.add(describeMissingLeader());
+            }
         } catch (ClusterException e) {
             failure = String.valueOf(e.getMessage());
         }
@@ -131,6 +134,29 @@ public final class Trial {
             }
             checks.add(TriedCheck.ofDeclared(finding, details));
         }
+    }
+
+    /// Returns whether a node claims to lead within the time of an election.
+    private boolean awaitLeader() {
+        long deadline = loop.nanos() + FIRST_ELECTION.toNanos();
+        while (loop.runUntil(cluster.leaders()).isEmpty()) {
+            if (loop.nanos() >= deadline) {
+                return false;
+            }
+            sleep(START_RETRY);
+        }
+        return true;
+    }
+
+    /// A missing log line does not fail the trial, because a program may buffer its log.
+    private TriedCheck describeMissingLeader() {
+        return new TriedCheck(
+                "leader",
+                plan.spec().findsLeaderInLogs()
+                        ? TriedCheck.Result.UNTESTED
+                        : TriedCheck.Result.UNDECIDED,
+                "no node leads, so no fault could aim at the leader",
+                List.of(loop.runUntil(cluster.explainNoLeader())));
     }
 
     /// Whether a `no_rows` check that waits for work finds none while it is most likely under way. The read leaves no trace.

@@ -5,7 +5,7 @@ import dev.ordeal.checker.UndecidedReason;
 import dev.ordeal.checker.Verdict;
 import java.util.List;
 
-/// What a check of the user made of a [Trial].
+/// The result of a check in a [Trial]: one of the user's, or the check that a node leads.
 ///
 /// @param details what it expected and what it compared
 public record TriedCheck(String name, Result result, String sentence, List<String> details) {

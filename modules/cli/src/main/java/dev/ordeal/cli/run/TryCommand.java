@@ -47,7 +47,7 @@ import picocli.CommandLine.Parameters;
         exitCodeList = {
             "0:every operation succeeded or was refused, and no check failed",
             "1:a check is violated",
-            "2:an operation failed or has an unknown outcome, or a check is undecided",
+            "2:an operation failed or has an unknown outcome, a check is undecided, or no node leads",
             "254:bad arguments",
             "255:the system did not start, or the tool itself failed"
         },

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Descriptions of a store whose nodes must join, in virtual time.
+/// Descriptions of a store whose nodes must join, mostly in virtual time.
 final class PeersIT {
     private static final String WHERE =
             " --cluster virtual --system DIR/ordeal.yaml --results DIR/results";
@@ -19,6 +19,8 @@ final class PeersIT {
             join: {args: [--join, "{leader:client}"]}
             leader: {log: elected}
             """;
+    private static final String ONE_NODE = "nodes: 1\nbootstrap: {args: [--new]}\n";
+    private static final String BROKEN_QUERY = "leader: [sh, -c, 'echo no socket >&2; exit 3']";
 
     @TempDir private Path directory;
 
@@ -72,13 +74,38 @@ final class PeersIT {
 
     @Test
     void aBrokenLeaderQueryIsQuotedWhenNoNodeLeads() throws IOException {
-        String brokenQuery =
-                BY_ARGUMENTS.replace("{log: elected}", "[sh, -c, 'echo no socket >&2; exit 3']");
+        String brokenQuery = BY_ARGUMENTS.replace("leader: {log: elected}", BROKEN_QUERY);
 
         assertThat(store("/{key}", brokenQuery).ordeal(255, "try --start-timeout 2s" + WHERE))
                 .contains(
                         "no node leads",
                         "the leader query of n1 ended with: exit code 3: no socket");
+    }
+
+    @Test
+    void aTrialIsUndecidedIfTheStoreServesButItsLeaderQueryFails() throws IOException {
+        assertThat(store("/{key}", ONE_NODE + BROKEN_QUERY).ordeal(2, "try" + WHERE))
+                .contains(
+                        "the leader query of n1 ended with: exit code 3: no socket",
+                        "undecided: leader");
+    }
+
+    @Test
+    void aRunOnRealNodesQuotesTheQueryThatFoundNoLeader() throws IOException {
+        String run =
+                RUN.replace("virtual", "process")
+                        + " --faults none --start-timeout 10s --timeout 5s";
+
+        assertThat(store("/{key}", ONE_NODE + BROKEN_QUERY).ordeal(0, run))
+                .contains(
+                        "warning: no node leads",
+                        "the leader query of n1 ended with: exit code 3: no socket");
+    }
+
+    @Test
+    void aTrialPassesButSaysSoIfNoNodeHasLoggedThatItLeads() throws IOException {
+        assertThat(store("/{key}", ONE_NODE + "leader: {log: crowned}").ordeal(0, "try" + WHERE))
+                .contains("no running node has logged the line of a leader");
     }
 
     @Test

@@ -36,7 +36,8 @@ def answer(method, path, body):
     return "200 OK", {key: values.get(key, "")}
 
 
-listener = socket.create_server(("", 8000))
+host, port = address.split(":")
+listener = socket.create_server((host, int(port)))
 if options:
     follow(address if options == ["--new"] else options[1])
 if options == ["--new"]:

@@ -187,27 +187,23 @@ final class Formation {
         // A request is simply repeated until it succeeds, so it need not wait for a log that may be
         // buffered.
         if (joinsInTurn() && (leaders != null || needsLeader())) {
-            leader = awaitLeader(failure, cluster, leaders);
+            leader = awaitLeader(failure, cluster);
         }
         if (!part.arguments.isEmpty() && !part.atEveryStart) {
             cluster.changeCommand(node);
         }
     }
 
-    /// If no node leads in time, the failure quotes the answer of the first node, because the query itself may be broken.
-    private static NodeId awaitLeader(
-            String failure, FormsCluster.Started cluster, @Nullable Leaders leaders)
+    private static NodeId awaitLeader(String failure, FormsCluster.Started cluster)
             throws InterruptedException {
         try {
             return cluster.await(failure, () -> requireLeader(cluster));
         } catch (ClusterException e) {
             boolean hasTimedOut = e.getCause() instanceof IOException;
-            if (leaders == null || !hasTimedOut) {
+            if (!hasTimedOut) {
                 throw e;
             }
-            Placement first = cluster.outside(cluster.nodes().getFirst());
-            throw new ClusterException(
-                    e.getMessage() + "; " + leaders.describeAnswer(first, QUERY_TIMEOUT), e);
+            throw new ClusterException(e.getMessage() + "; " + cluster.explainNoLeader(), e);
         }
     }
 

@@ -96,16 +96,11 @@ final class Leaders {
                 .orElse(new LeaderAnswer(Meaning.DOES_NOT_LEAD, 0));
     }
 
-    /// Asks the node once more, and returns a clause for the user that quotes its answer or the error.
-    String describeAnswer(Placement node, Duration timeout) {
-        try {
-            String answer = question.run(node, question.patience(timeout));
-            return "%s answered the leader query with \"%s\""
-                    .formatted(node.id(), shortened(answer));
-        } catch (IOException e) {
-            return "the leader query of %s ended with: %s"
-                    .formatted(node.id(), shortened(String.valueOf(e.getMessage())));
-        }
+    /// Asks the node, and returns its whole answer without interpreting it.
+    ///
+    /// @throws IOException with the status or the exit code, if the query fails
+    String quoteAnswer(Placement node, Duration timeout) throws IOException {
+        return question.run(node, question.patience(timeout));
     }
 
     /// Reads the text of the answer yes. Without more, the node leads; but a text may also name the leader.

@@ -217,9 +217,20 @@ class YamlSystem extends DescribedSystem
 
     /// For [Leadership], which systems have whose description has `leader`.
     public NodeStatus status(Placement node, Duration timeout) throws IOException {
-        return description.leaders != null && description.led.contains(service(node.id()).name())
+        return hasLeaderQuery(node.id())
                 ? leaders().status(node, timeout)
                 : NodeStatus.of(node.id(), false, 0, 0);
+    }
+
+    private boolean hasLeaderQuery(NodeId node) {
+        return description.leaders != null && description.led.contains(service(node).name());
+    }
+
+    /// For [Leadership] too.
+    public Optional<String> quoteStatus(Placement node, Duration timeout) throws IOException {
+        return hasLeaderQuery(node.id())
+                ? Optional.of(leaders().quoteAnswer(node, timeout))
+                : Optional.empty();
     }
 
     /// For [Leadership] too.

@@ -647,6 +647,17 @@ public final class LiveCluster implements Cluster {
     }
 
     @Override
+    public CompletableFuture<String> explainNoLeader() {
+        List<NodeId> asked = nodes();
+        return workers.ask(() -> statuses.explainNoLeader(asked));
+    }
+
+    @Override
+    public void note(String sentence) {
+        spec.notes().accept(sentence);
+    }
+
+    @Override
     public Optional<String> whyMissing(Control control) {
         return new LiveControls(spec.system(), host).whyMissing(control);
     }

@@ -32,6 +32,11 @@ public record StartedNodes(
     }
 
     @Override
+    public String explainNoLeader() {
+        return statuses.explainNoLeader(nodes);
+    }
+
+    @Override
     public <T> T await(String failure, FormsCluster.Attempt<T> attempt)
             throws InterruptedException {
         StartPatience patience = lives.patience(List.of());

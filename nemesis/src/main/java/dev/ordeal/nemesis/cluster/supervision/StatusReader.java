@@ -4,18 +4,21 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.NodeHost;
 import dev.ordeal.nemesis.cluster.Workers;
+import dev.ordeal.nemesis.cluster.logs.NodeLog;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /// Finds the status of nodes, by asking them or from their logs. Blocks.
 public record StatusReader(ClusterSpec spec, NodeHost host, NodeLives lives, NodeWatch watch) {
     private static final Duration TIMEOUT = Duration.ofMillis(300);
+    private static final Duration QUOTE_TIMEOUT = Duration.ofSeconds(1);
 
     /// Leaves out the nodes that do not answer.
     public Map<NodeId, NodeStatus> read(List<NodeId> nodes) throws InterruptedException {
@@ -23,6 +26,45 @@ public record StatusReader(ClusterSpec spec, NodeHost host, NodeLives lives, Nod
             return Map.of();
         }
         return leadership.leaderLines().isEmpty() ? ask(nodes, leadership) : fromLogs(nodes);
+    }
+
+    /// Returns a clause for the user that says why no node is known to lead. It quotes the first node, because the query or the
+    /// pattern itself may be wrong.
+    public String explainNoLeader(List<NodeId> nodes) {
+        if (!(spec.system() instanceof Leadership leadership)) {
+            return "the nodes do not report who leads";
+        }
+        if (!leadership.leaderLines().isEmpty()) {
+            return "no running node has logged the line of a leader";
+        }
+        return nodes.stream()
+                .filter(node -> !spec.isAbsent(node))
+                .flatMap(node -> quoteAnswer(node, leadership).stream())
+                .findFirst()
+                .orElse("no node could be asked");
+    }
+
+    private Optional<String> quoteAnswer(NodeId node, Leadership leadership) {
+        try {
+            return selectInstalled(node, leadership)
+                    .quoteStatus(host.outside(node), QUOTE_TIMEOUT)
+                    .map(text ->
+                            "%s answered the leader query with \"%s\""
+                                    .formatted(node, shorten(text)));
+        } catch (IOException e) {
+            return Optional.of(
+                    "the leader query of %s ended with: %s"
+                            .formatted(node, shorten(String.valueOf(e.getMessage()))));
+        }
+    }
+
+    private static String shorten(String answer) {
+        return NodeLog.shown(answer.strip().replaceAll("\\s+", " "));
+    }
+
+    /// During an upgrade, a node may run another version than the tested one.
+    private Leadership selectInstalled(NodeId node, Leadership tested) {
+        return spec.systemOf(node) instanceof Leadership own ? own : tested;
     }
 
     private Map<NodeId, NodeStatus> ask(List<NodeId> nodes, Leadership leadership)
@@ -33,10 +75,7 @@ public record StatusReader(ClusterSpec spec, NodeHost host, NodeLives lives, Nod
                 node -> {
                     try {
                         if (!spec.isAbsent(node)) {
-                            Leadership installed =
-                                    spec.systemOf(node) instanceof Leadership own
-                                            ? own
-                                            : leadership;
+                            Leadership installed = selectInstalled(node, leadership);
                             status.put(node, installed.status(host.outside(node), TIMEOUT));
                         }
                     } catch (IOException e) {

@@ -173,7 +173,9 @@ public final class Readiness {
                         newStartTimeLimit(), () -> !awaitsLeader || leaders.last().isPresent());
         noteStatusLater(hasLeader);
         return trackStep("a leader", hasLeader)
-                .thenCompose(led -> templates == null ? sendFirstRequests() : completedFuture(true))
+                .thenCompose(led -> led ? completedFuture(null) : noteNoLeader())
+                .thenCompose(
+                        noted -> templates == null ? sendFirstRequests() : completedFuture(true))
                 // A server that sends only GraphQL errors has started, and gets a verdict.
                 .thenApply(answered -> answered || clients.answers.hasGraphQlError())
                 .thenAccept(answered ->
@@ -182,6 +184,14 @@ public final class Readiness {
                                 workload.own().isPresent()
                                         ? "any of its " + workload.name()
                                         : "a change and a read"));
+    }
+
+    private CompletableFuture<Void> noteNoLeader() {
+        return cluster.explainNoLeader()
+                .thenAccept(why ->
+                        cluster.note(
+                                "warning: no node leads, so no fault can aim at the leader: "
+                                        + why));
     }
 
     /// Asks for the status of the nodes if they still have no leader after half of their time. Nodes that tell it have started.
