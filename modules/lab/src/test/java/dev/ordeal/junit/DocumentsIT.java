@@ -469,13 +469,13 @@ final class DocumentsIT {
                         DOCS.resolveSibling("docker-compose.yml").toString()));
         String printed =
                 shell.run(
-                        "ordeal run register --system ordeal.yaml --time 8s --rate 50 --seed 1 --faults partition:one,kill:one");
+                        "ordeal run register --system ordeal.yaml --time 8s --rate 50 --seed 1 --faults partition:one,kill:one --verbose");
         assertShows(
                 printed,
                 """
-                VALID: every check holds: linearizable register, nodes, progress
                 partition: …effective
                 kill: …effective
+                VALID: every check holds: linearizable register, nodes, progress
                 """);
     }
 
