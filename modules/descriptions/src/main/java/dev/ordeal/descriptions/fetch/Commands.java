@@ -19,16 +19,27 @@ public final class Commands {
     public static final class Failed extends IOException {
         private static final long serialVersionUID = 1;
         private final int exitCode;
-        private final String lastWords;
+        private final String output;
 
-        Failed(List<String> command, int exitCode, String why) {
-            super(String.join(" ", command) + " ended with exit code " + exitCode + ": " + why);
+        Failed(List<String> command, int exitCode, String output) {
+            super(
+                    "%s ended with exit code %s: %s"
+                            .formatted(
+                                    String.join(" ", command),
+                                    exitCode,
+                                    Commands.lastWords(output)));
             this.exitCode = exitCode;
-            this.lastWords = why;
+            this.output = output;
         }
 
         public String lastWords() {
-            return lastWords;
+            return Commands.lastWords(output);
+        }
+
+        /// Returns the end of the output, without blank lines.
+        public List<String> lastLines(int count) {
+            List<String> lines = output.lines().filter(line -> !line.isBlank()).toList();
+            return lines.subList(Math.max(0, lines.size() - count), lines.size());
         }
 
         /// Whether the program itself answered: not a shell that did not find it, and not `ssh` without a connection.
@@ -59,7 +70,7 @@ public final class Commands {
         try {
             return run(Command.detached(command), folder, limit);
         } catch (Failed e) {
-            throw new Failed(command, e.exitCode, e.lastWords);
+            throw new Failed(command, e.exitCode, e.output);
         } catch (Deadline.Exceeded e) {
             throw exceeded(command, limit);
         }
@@ -78,7 +89,7 @@ public final class Commands {
         try {
             return run(new ProcessBuilder(command).redirectError(errors.toFile()), folder, limit);
         } catch (Failed e) {
-            throw new Failed(command, e.exitCode, lastWords(text(errors)));
+            throw new Failed(command, e.exitCode, text(errors));
         } finally {
             Files.delete(errors);
         }
@@ -112,7 +123,7 @@ public final class Commands {
             awaitEnd(process, program.command(), limit);
             String said = text(output);
             if (process.exitValue() != 0) {
-                throw new Failed(program.command(), process.exitValue(), lastWords(said));
+                throw new Failed(program.command(), process.exitValue(), said);
             }
             return said;
         } finally {

@@ -3,8 +3,10 @@ package dev.ordeal.descriptions.isolation;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.ordeal.descriptions.compose.ProjectFiles;
 import dev.ordeal.descriptions.fetch.Commands;
+import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.Incidents;
 import dev.ordeal.nemesis.cluster.Watchdog;
+import dev.ordeal.nemesis.cluster.logs.NodeLog;
 import dev.ordeal.nemesis.docker.ClosedBridge;
 import dev.ordeal.nemesis.docker.ContainerEngine;
 import dev.ordeal.nemesis.docker.ContainerMounts;
@@ -34,6 +36,9 @@ import org.jspecify.annotations.Nullable;
 public final class EngineProject {
     private static final Duration CONFIG_LIMIT = Duration.ofMinutes(1);
     private static final Duration START_LIMIT = Duration.ofMinutes(10);
+
+    /// Compose's last line only says that a build has failed. The cause is in the lines before it.
+    private static final int QUOTED_LINES = 6;
 
     /// What a description says about its project.
     ///
@@ -156,10 +161,13 @@ public final class EngineProject {
                             directory,
                             START_LIMIT);
         } catch (Commands.Failed e) {
+            String quoted =
+                    e.lastLines(QUOTED_LINES).stream()
+                            .map(NodeLog::withoutColours)
+                            .map(line -> ClusterException.DETAIL + NodeLog.shown(line))
+                            .collect(Collectors.joining());
             throw new IOException(
-                    "Compose cannot start %s: %s"
-                            .formatted(request.files.getFirst(), e.lastWords()),
-                    e);
+                    "Compose cannot start %s:%s".formatted(request.files.getFirst(), quoted), e);
         }
     }
 

@@ -297,6 +297,25 @@ final class EngineIsolationIT {
                 .endsWith("exit code 0");
     }
 
+    @Test
+    void aFailedBuildIsQuotedWithItsCause(@TempDir Path broken) throws Exception {
+        Files.writeString(
+                broken.resolve("Dockerfile"), "FROM %s\nRUN cat /missing\n".formatted(base()));
+        Files.writeString(
+                broken.resolve("compose.yaml"), "services: {app: {build: ., ports: ['80']}}");
+        Files.writeString(
+                broken.resolve("ordeal.yaml"),
+                "compose: {file: compose.yaml}\nhttp: {to: 'app:80'}\noperations: {get: {http: GET /}}");
+
+        assertThat(
+                        ordeal(
+                                Map.of(),
+                                "try --cluster attach --system " + broken.resolve("ordeal.yaml")))
+                .contains("Compose cannot start", "/missing: No such file or directory")
+                .doesNotContain("[91m")
+                .endsWith("exit code 255");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"try", "run operations", "explore operations"})
     void sigtermEndsABuild(String command, @TempDir Path slow) throws Exception {

@@ -37,7 +37,7 @@ public final class NodeLog {
         return spaced.length() <= MAX_LENGTH ? spaced : spaced.substring(0, MAX_LENGTH) + "…";
     }
 
-    static String withoutColours(String line) {
+    public static String withoutColours(String line) {
         return line.indexOf(ESCAPE) < 0 ? line : COLOUR.matcher(line).replaceAll("");
     }
 
