@@ -162,7 +162,7 @@ class YamlSystem extends DescribedSystem
                 : super.launchWithArguments(node, arguments);
     }
 
-    /// For [Membership], which systems have whose description has `members`.
+    /// Implements [Membership] in the subclasses for a description with `members`.
     public Launch launchToJoin(Placement node, NodeId leader) {
         List<Template> arguments = leaders().members().joinArguments();
         if (arguments.isEmpty() && description.formation != null) {
@@ -215,7 +215,7 @@ class YamlSystem extends DescribedSystem
         return Objects.requireNonNull(description.leaders);
     }
 
-    /// For [Leadership], which systems have whose description has `leader`.
+    /// Implements [Leadership] in the subclasses for a description with `leader`.
     public NodeStatus status(Placement node, Duration timeout) throws IOException {
         return hasLeaderQuery(node.id())
                 ? leaders().status(node, timeout)
@@ -226,40 +226,40 @@ class YamlSystem extends DescribedSystem
         return description.leaders != null && description.led.contains(service(node).name());
     }
 
-    /// For [Leadership] too.
+    /// Implements [Leadership] in the subclasses for a description with `leader`.
     public Optional<String> quoteStatus(Placement node, Duration timeout) throws IOException {
         return hasLeaderQuery(node.id())
                 ? Optional.of(leaders().quoteAnswer(node, timeout))
                 : Optional.empty();
     }
 
-    /// For [Leadership] too.
+    /// Implements [Leadership] in the subclasses for a description with `leader`.
     public List<Pattern> leaderLines() {
         return description.leaderLines;
     }
 
-    /// For [Leadership] too.
+    /// Implements [Leadership] in the subclasses for a description with `leader`.
     public List<NodeId> neverElected() {
         return description.roles.neverElected();
     }
 
-    /// For [Membership], which systems have whose description has `members`.
+    /// Implements [Membership] in the subclasses for a description with `members`.
     public boolean change(Placement by, Membership.Change change, Duration timeout)
             throws IOException {
         return leaders().change(by, change, timeout);
     }
 
-    /// For [Membership] too.
+    /// Implements [Membership] in the subclasses for a description with `members`.
     public Optional<String> whyNoTransfer() {
         return lacking(leaders().members().transfer() != null, "transfer under members");
     }
 
-    /// For [Membership] too.
+    /// Implements [Membership] in the subclasses for a description with `members`.
     public Optional<String> whyNoRemoval() {
         return lacking(leaders().members().remove() != null, "list, add and remove under members");
     }
 
-    /// For [Membership] too.
+    /// Implements [Membership] in the subclasses for a description with `members`.
     public Optional<String> whyNoDemotion() {
         MembersSection.Learners learners = leaders().members().learners();
         return lacking(
@@ -267,34 +267,34 @@ class YamlSystem extends DescribedSystem
                 "learners, and demote or promote, under members");
     }
 
-    /// For [Membership] too.
+    /// Implements [Membership] in the subclasses for a description with `members`.
     public boolean demote(Placement by, NodeId voter, Duration timeout) throws IOException {
         return leaders().demote(by, voter, timeout);
     }
 
-    /// For [Membership] too.
+    /// Implements [Membership] in the subclasses for a description with `members`.
     public boolean addsLearners() {
         MembersSection.Learners learners = leaders().members().learners();
         return learners != null && learners.promote() != null;
     }
 
-    /// For [Membership] too.
+    /// Implements [Membership] in the subclasses for a description with `members`.
     public boolean addLearner(Placement by, Membership.Change.Add addition, Duration timeout)
             throws IOException {
         return leaders().addLearner(by, addition, timeout);
     }
 
-    /// For [Membership] too.
+    /// Implements [Membership] in the subclasses for a description with `members`.
     public List<NodeId> permanentLearners() {
         return description.roles.learners();
     }
 
-    /// For [Membership] too.
+    /// Implements [Membership] in the subclasses for a description with `members`.
     public boolean rejoinsWithData() {
         return leaders().members().rejoinsWithData();
     }
 
-    /// For [Membership] too.
+    /// Implements [Membership] in the subclasses for a description with `members`.
     public boolean changesMembersByItself() {
         return leaders().members().changesByItself();
     }
