@@ -106,7 +106,7 @@ public interface Cluster extends AutoCloseable {
 
     /// Finds out why there are no [#leaders], and completes with a clause for the user.
     default CompletableFuture<String> explainNoLeader() {
-        return CompletableFuture.completedFuture("no node says that it does");
+        return CompletableFuture.completedFuture("none says that it does");
     }
 
     /// Shows a sentence to the user who watches the run, if there is one.

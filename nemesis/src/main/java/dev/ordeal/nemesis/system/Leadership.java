@@ -12,12 +12,13 @@ public interface Leadership {
     /// The status that the node reports. Unknown parts are 0 or empty.
     NodeStatus status(Placement node, Duration timeout) throws IOException;
 
-    /// Asks the node once more after no node has claimed to lead, and returns its answer as text for the user. Returns empty if the
-    /// node is not one of those that can lead.
+    /// Asks the node once more after no node has claimed to lead, and returns the text of its answer for the user. Returns empty if
+    /// there is no such text.
     ///
     /// @throws IOException if the query fails, with the reason
     default Optional<String> quoteStatus(Placement node, Duration timeout) throws IOException {
-        return Optional.of(status(node, timeout).leads() ? "leader" : "not the leader");
+        var _ = status(node, timeout);
+        return Optional.empty();
     }
 
     /// The lines that a node logs when it becomes the leader. If there are any, the cluster finds the leader in the

@@ -91,6 +91,14 @@ final class PeersIT {
     }
 
     @Test
+    void aTrialNamesTheStatusOfALeaderQueryThatIsRefused() throws IOException {
+        String refused = "leader: 'http://{ip}:{client}/missing'";
+
+        assertThat(store("/{key}", ONE_NODE + refused).ordeal(2, "try" + WHERE))
+                .contains("n1 answered with HTTP 404");
+    }
+
+    @Test
     void aRunOnRealNodesQuotesTheQueryThatFoundNoLeader() throws IOException {
         String run =
                 RUN.replace("virtual", "process")

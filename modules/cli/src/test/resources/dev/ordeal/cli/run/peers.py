@@ -16,6 +16,8 @@ def follow(leader):
 
 
 def answer(method, path, body):
+    if path == "/missing":
+        return "404 Not Found", {}
     if path == "/init":
         assert json.loads(body) == {"id": 1, "address": address}, body
         follow(address)

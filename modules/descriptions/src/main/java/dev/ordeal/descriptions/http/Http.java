@@ -6,19 +6,23 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Optional;
 
 /// Asks nodes whether they are ready, or lead.
 public final class Http {
+    public record Answer(int status, String body) {
+        public boolean isSuccess() {
+            return status / 100 == 2;
+        }
+    }
+
     private Http() {}
 
-    /// Sends a GET request, and returns the body of a response with a status from 200 to 299; empty for another status.
+    /// Sends a GET request, and returns the response, whatever its status.
     ///
     /// @param host the header `Host`; empty: that of the URL
     /// @param tls for a URL with `https`
     /// @throws IllegalArgumentException if that is no address of HTTP
-    public static Optional<String> probe(URI url, String host, Tls tls, Duration timeout)
-            throws IOException {
+    public static Answer probe(URI url, String host, Tls tls, Duration timeout) throws IOException {
         boolean isSecure = "https".equalsIgnoreCase(url.getScheme());
         if (url.getHost() == null || !(isSecure || "http".equalsIgnoreCase(url.getScheme()))) {
             throw new IllegalArgumentException(
@@ -38,6 +42,6 @@ public final class Http {
                         new byte[0],
                         timeout);
         String body = new String(HttpConnections.finish(response), StandardCharsets.UTF_8);
-        return response.status / 100 == 2 ? Optional.of(body) : Optional.empty();
+        return new Answer(response.status, body);
     }
 }

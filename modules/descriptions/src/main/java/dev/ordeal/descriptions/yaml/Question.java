@@ -40,7 +40,8 @@ record Question(boolean isUrl, List<Template> words, UserCommands commands, Stri
     /// @throws IOException if there is no answer
     Optional<String> ask(Placement node, Duration timeout) throws IOException {
         if (isUrl) {
-            return request(words.getFirst().fill(node), timeout);
+            Http.Answer answer = request(node, timeout);
+            return answer.isSuccess() ? Optional.of(answer.body()) : Optional.empty();
         }
         List<String> command = command(node);
         return answer(command, commands.onNode(node.id(), command, timeout));
@@ -51,9 +52,11 @@ record Question(boolean isUrl, List<Template> words, UserCommands commands, Stri
     /// @throws IOException if the answer is no, with the reason
     String run(Placement node, Duration timeout) throws IOException {
         if (isUrl) {
-            return ask(node, timeout)
-                    .orElseThrow(() ->
-                            new IOException(node.id() + " answered with a status other than 2xx"));
+            Http.Answer answer = request(node, timeout);
+            if (!answer.isSuccess()) {
+                throw new IOException(node.id() + " answered with HTTP " + answer.status());
+            }
+            return answer.body();
         }
         List<String> command = command(node);
         Shell.Exit exit = commands.onNode(node.id(), command, timeout);
@@ -70,7 +73,8 @@ record Question(boolean isUrl, List<Template> words, UserCommands commands, Stri
         return Template.command(words, seen, seen);
     }
 
-    private Optional<String> request(String url, Duration timeout) throws IOException {
+    private Http.Answer request(Placement node, Duration timeout) throws IOException {
+        String url = words.getFirst().fill(node);
         try {
             return Http.probe(URI.create(url), host, tls, timeout);
         } catch (IllegalArgumentException e) {

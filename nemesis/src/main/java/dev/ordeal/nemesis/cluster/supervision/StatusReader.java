@@ -28,8 +28,8 @@ public record StatusReader(ClusterSpec spec, NodeHost host, NodeLives lives, Nod
         return leadership.leaderLines().isEmpty() ? ask(nodes, leadership) : fromLogs(nodes);
     }
 
-    /// Returns a clause for the user that says why no node is known to lead. It quotes the first node, because the query or the
-    /// pattern itself may be wrong.
+    /// Returns a clause for the user that says why no node is known to lead. If there is a leader query, it quotes the first
+    /// answer or error, because the query itself may be wrong.
     public String explainNoLeader(List<NodeId> nodes) {
         if (!(spec.system() instanceof Leadership leadership)) {
             return "the nodes do not report who leads";
@@ -41,7 +41,7 @@ public record StatusReader(ClusterSpec spec, NodeHost host, NodeLives lives, Nod
                 .filter(node -> !spec.isAbsent(node))
                 .flatMap(node -> quoteAnswer(node, leadership).stream())
                 .findFirst()
-                .orElse("no node could be asked");
+                .orElse("none says that it does");
     }
 
     private Optional<String> quoteAnswer(NodeId node, Leadership leadership) {
