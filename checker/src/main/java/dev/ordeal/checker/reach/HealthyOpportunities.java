@@ -148,7 +148,17 @@ record HealthyOpportunities(History history, KeyCalls key) {
                 count += countRequestsBetween(holdsByOwner.remove(owner), place);
             }
         }
-        return count;
+        return count + holdsByOwner.values().stream().mapToLong(this::countRefusalsAfter).sum();
+    }
+
+    /// Counts the requests that were refused during a hold without a release. A short run ends before its long holds do.
+    private long countRefusalsAfter(int acquisition) {
+        long heldNanos = key.call(acquisition).toNanos();
+        return IntStream.range(acquisition + 1, key.size())
+                .filter(place -> key.f(place).equals("acquire"))
+                .takeWhile(place -> !key.isOk(place))
+                .filter(place -> key.isRefused(place) && key.call(place).fromNanos() > heldNanos)
+                .count();
     }
 
     /// Counts the requests that a hold has kept from getting the lock. One that got it proves nothing, because the lease of the
