@@ -3,6 +3,7 @@ package dev.ordeal.descriptions.yaml;
 import dev.ordeal.descriptions.yaml.LeaderAnswer.Meaning;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
+import dev.ordeal.nemesis.cluster.logs.NodeLog;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Membership.Change;
 import dev.ordeal.nemesis.system.NodeStatus;
@@ -30,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 final class Leaders {
 
     private static final SortedMap<String, Address> NONE = Collections.emptySortedMap();
-    private static final int MAX_QUOTED = 400;
 
     /// How long answers may stay unclear before the first leader is recognized.
     private static final Duration FIRST_ELECTION = Duration.ofSeconds(5);
@@ -137,7 +137,7 @@ final class Leaders {
                                     .formatted(format.result());
             throw new ClusterException(
                     "%s answered the leader query with %s: %s"
-                            .formatted(node.id(), shortened(text), advice));
+                            .formatted(node.id(), NodeLog.joinLines(text), advice));
         }
         return said;
     }
@@ -161,11 +161,6 @@ final class Leaders {
         }
         unclearSinceNanos.remove(node);
         return meaning == Meaning.UNRELATED;
-    }
-
-    private static String shortened(String answer) {
-        String text = answer.strip().replaceAll("\\s+", " ");
-        return text.length() > MAX_QUOTED ? text.substring(0, MAX_QUOTED) + "…" : text;
     }
 
     private NodeStatus addMembersTo(
@@ -201,7 +196,7 @@ final class Leaders {
         if (named.isEmpty()) {
             throw new ClusterException(
                     "%s listed the members as %s: the list must contain their names, such as %s, or their addresses"
-                            .formatted(leader.id(), shortened(answer), leader.id()));
+                            .formatted(leader.id(), NodeLog.joinLines(answer), leader.id()));
         }
         return named;
     }

@@ -37,6 +37,11 @@ public final class NodeLog {
         return spaced.length() <= MAX_LENGTH ? spaced : spaced.substring(0, MAX_LENGTH) + "…";
     }
 
+    /// Returns a text of several lines, such as a node's answer, as one line for a message.
+    public static String joinLines(String text) {
+        return shown(text.strip().replaceAll("\\s+", " "));
+    }
+
     public static String withoutColours(String line) {
         return line.indexOf(ESCAPE) < 0 ? line : COLOUR.matcher(line).replaceAll("");
     }

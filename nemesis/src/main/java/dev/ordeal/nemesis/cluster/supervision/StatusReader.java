@@ -50,16 +50,12 @@ public record StatusReader(ClusterSpec spec, NodeHost host, NodeLives lives, Nod
                     .quoteStatus(host.outside(node), QUOTE_TIMEOUT)
                     .map(text ->
                             "%s answered the leader query with \"%s\""
-                                    .formatted(node, shorten(text)));
+                                    .formatted(node, NodeLog.joinLines(text)));
         } catch (IOException e) {
             return Optional.of(
                     "the leader query of %s ended with: %s"
-                            .formatted(node, shorten(String.valueOf(e.getMessage()))));
+                            .formatted(node, NodeLog.joinLines(String.valueOf(e.getMessage()))));
         }
-    }
-
-    private static String shorten(String answer) {
-        return NodeLog.shown(answer.strip().replaceAll("\\s+", " "));
     }
 
     /// During an upgrade, a node may run another version than the tested one.
