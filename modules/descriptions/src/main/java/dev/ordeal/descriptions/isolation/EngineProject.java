@@ -65,6 +65,9 @@ public final class EngineProject {
 
     private volatile @Nullable OwnVolumes volumes;
 
+    /// False before the start, and if Compose has failed before it created a container, as in a build.
+    private volatile boolean hasContainers;
+
     /// @throws IOException if the engine is on another machine
     public EngineProject(Request request) throws IOException {
         this.request = request;
@@ -154,13 +157,19 @@ public final class EngineProject {
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         mounts.copy(new EngineCopier(resources), resources.labels());
         Files.writeString(resources.composeFile(), project.root().toPrettyString());
+        startContainers();
+    }
+
+    private void startContainers() throws IOException {
+        List<Path> files = List.of(resources.composeFile());
+        hasContainers = true;
         try {
-            var _ =
-                    Commands.run(
-                            compose(List.of(resources.composeFile()), "up", "-d", "--build"),
-                            directory,
-                            START_LIMIT);
+            var _ = Commands.run(compose(files, "up", "-d", "--build"), directory, START_LIMIT);
         } catch (Commands.Failed e) {
+            hasContainers =
+                    !Commands.standardOutput(
+                                    compose(files, "ps", "-a", "-q"), directory, CONFIG_LIMIT)
+                            .isBlank();
             String quoted =
                     e.lastLines(QUOTED_LINES).stream()
                             .map(NodeLog::withoutColours)
@@ -195,7 +204,7 @@ public final class EngineProject {
         return Optional.of(
                         "the services have no way out of their networks. If they need one to start, add  share: [%s]  under compose"
                                 .formatted(share))
-                .filter(advice -> isClosed() && watchdog != null);
+                .filter(advice -> isClosed() && hasContainers);
     }
 
     /// What a container of the started project mounts.

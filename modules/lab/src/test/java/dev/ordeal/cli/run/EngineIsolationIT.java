@@ -312,7 +312,7 @@ final class EngineIsolationIT {
                                 Map.of(),
                                 "try --cluster attach --system " + broken.resolve("ordeal.yaml")))
                 .contains("Compose cannot start", "/missing: No such file or directory")
-                .doesNotContain("[91m")
+                .doesNotContain("[91m", "share: [network]")
                 .endsWith("exit code 255");
     }
 
