@@ -71,6 +71,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A system that a [file][Description] describes.
+///
+/// It has the methods of [dev.ordeal.nemesis.system.Leadership] and [Membership], but does not declare those interfaces. Its
+/// subclasses do, if the description has `leader` or `members`.
 class YamlSystem extends DescribedSystem
         implements RunsCommands,
                 ClientSessions,
@@ -162,7 +165,6 @@ class YamlSystem extends DescribedSystem
                 : super.launchWithArguments(node, arguments);
     }
 
-    /// Implements [Membership] in the subclasses for a description with `members`.
     public Launch launchToJoin(Placement node, NodeId leader) {
         List<Template> arguments = leaders().members().joinArguments();
         if (arguments.isEmpty() && description.formation != null) {
@@ -215,7 +217,6 @@ class YamlSystem extends DescribedSystem
         return Objects.requireNonNull(description.leaders);
     }
 
-    /// Implements [Leadership] in the subclasses for a description with `leader`.
     public NodeStatus status(Placement node, Duration timeout) throws IOException {
         return hasLeaderQuery(node.id())
                 ? leaders().status(node, timeout)
@@ -226,40 +227,33 @@ class YamlSystem extends DescribedSystem
         return description.leaders != null && description.led.contains(service(node).name());
     }
 
-    /// Implements [Leadership] in the subclasses for a description with `leader`.
     public Optional<String> quoteStatus(Placement node, Duration timeout) throws IOException {
         return hasLeaderQuery(node.id())
                 ? Optional.of(leaders().quoteAnswer(node, timeout))
                 : Optional.empty();
     }
 
-    /// Implements [Leadership] in the subclasses for a description with `leader`.
     public List<Pattern> leaderLines() {
         return description.leaderLines;
     }
 
-    /// Implements [Leadership] in the subclasses for a description with `leader`.
     public List<NodeId> neverElected() {
         return description.roles.neverElected();
     }
 
-    /// Implements [Membership] in the subclasses for a description with `members`.
     public boolean change(Placement by, Membership.Change change, Duration timeout)
             throws IOException {
         return leaders().change(by, change, timeout);
     }
 
-    /// Implements [Membership] in the subclasses for a description with `members`.
     public Optional<String> whyNoTransfer() {
         return lacking(leaders().members().transfer() != null, "transfer under members");
     }
 
-    /// Implements [Membership] in the subclasses for a description with `members`.
     public Optional<String> whyNoRemoval() {
         return lacking(leaders().members().remove() != null, "list, add and remove under members");
     }
 
-    /// Implements [Membership] in the subclasses for a description with `members`.
     public Optional<String> whyNoDemotion() {
         MembersSection.Learners learners = leaders().members().learners();
         return lacking(
@@ -267,34 +261,28 @@ class YamlSystem extends DescribedSystem
                 "learners, and demote or promote, under members");
     }
 
-    /// Implements [Membership] in the subclasses for a description with `members`.
     public boolean demote(Placement by, NodeId voter, Duration timeout) throws IOException {
         return leaders().demote(by, voter, timeout);
     }
 
-    /// Implements [Membership] in the subclasses for a description with `members`.
     public boolean addsLearners() {
         MembersSection.Learners learners = leaders().members().learners();
         return learners != null && learners.promote() != null;
     }
 
-    /// Implements [Membership] in the subclasses for a description with `members`.
     public boolean addLearner(Placement by, Membership.Change.Add addition, Duration timeout)
             throws IOException {
         return leaders().addLearner(by, addition, timeout);
     }
 
-    /// Implements [Membership] in the subclasses for a description with `members`.
     public List<NodeId> permanentLearners() {
         return description.roles.learners();
     }
 
-    /// Implements [Membership] in the subclasses for a description with `members`.
     public boolean rejoinsWithData() {
         return leaders().members().rejoinsWithData();
     }
 
-    /// Implements [Membership] in the subclasses for a description with `members`.
     public boolean changesMembersByItself() {
         return leaders().members().changesByItself();
     }
