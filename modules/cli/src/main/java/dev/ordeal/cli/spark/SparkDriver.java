@@ -40,9 +40,9 @@ public final class SparkDriver {
             sun.nio.ch sun.nio.cs sun.security.action sun.security.krb5 sun.util.calendar
             """;
 
-    /// The options of the launcher for simulations. Only Linux has huge pages. SLF4J must not warn that it finds both Spark's
-    /// provider and ours.
-    private static final List<String> FOR_SIMULATIONS =
+    /// The options of the driver and the executors, taken from the launcher. Those with `-XX` make simulations faster; only Linux
+    /// has huge pages. The last one keeps SLF4J from warning that it finds both Spark's provider and ours.
+    private static final List<String> JVM_OPTIONS =
             List.of(
                     "-XX:+IgnoreUnrecognizedVMOptions",
                     "-XX:+UseTransparentHugePages",
@@ -154,7 +154,7 @@ public final class SparkDriver {
                     command.add("--add-opens=%s/%s=ALL-UNNAMED".formatted(module.getName(), it)));
         }
         command.add("--enable-native-access=ALL-UNNAMED");
-        command.addAll(FOR_SIMULATIONS);
+        command.addAll(JVM_OPTIONS);
         command.add("--sun-misc-unsafe-memory-access=allow");
         properties(master, ours).forEach((name, value) -> command.add("-D" + name + "=" + value));
         command.addAll(List.of("-cp", home.resolve("jars/*") + File.pathSeparator + joined(ours)));
@@ -181,8 +181,7 @@ public final class SparkDriver {
         // Read from the class path.
         properties.putIfAbsent(
                 "log4j2.configurationFile", "dev/ordeal/cli/spark/log4j2.properties");
-        properties.putIfAbsent(
-                "spark.executor.extraJavaOptions", String.join(" ", FOR_SIMULATIONS));
+        properties.putIfAbsent("spark.executor.extraJavaOptions", String.join(" ", JVM_OPTIONS));
         if (master.startsWith("local")) {
             properties.put("spark.executor.extraClassPath", joined(ours));
         } else {
