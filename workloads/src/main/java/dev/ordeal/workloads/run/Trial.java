@@ -136,7 +136,8 @@ public final class Trial {
         }
     }
 
-    /// Returns whether a node claims to lead within the time of an election.
+    /// Returns whether a node claims to lead within the time of an election. That time counts from now, because the requests
+    /// may have used up the time of the first election, and a single query can time out.
     private boolean awaitLeader() {
         long deadline = loop.nanos() + FIRST_ELECTION.toNanos();
         while (loop.runUntil(cluster.leaders()).isEmpty()) {
