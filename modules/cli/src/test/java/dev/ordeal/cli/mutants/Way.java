@@ -16,6 +16,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 
 /// A way to start a test from the command line. Each must find every [generated mutant][Shortcut] that it can run, and pass the
@@ -123,7 +124,10 @@ enum Way {
                           one: {run: %s, system: mutant-store-with-leader, cluster: sim, nodes: 3, faults: "%s", time: 2s, rate: 20, runs: 1}
                         """
                                 .formatted(workload, faults));
-                yield execute("nightly DIR/suite.yaml", directory);
+                // A night takes its seeds from its date, which is today's by default.
+                yield execute(
+                        "nightly DIR/suite.yaml --date " + LocalDate.EPOCH.plusDays(seed),
+                        directory);
             }
             case RETEST, REPLAY -> {
                 Result found = execute(inSim + " --seed " + seed, directory);

@@ -150,7 +150,10 @@ final class SerialSearchIT {
                 "budget: 10m\ncampaigns: {races: {explore: operations, system: %s, runs: 3}}\n"
                         .formatted(directory.resolve("ordeal.yaml")));
 
-        assertThat(service.ordeal(1, "nightly DIR/suite.yaml --results DIR/results"))
+        assertThat(
+                        service.ordeal(
+                                1,
+                                "nightly DIR/suite.yaml --date 2027-01-09 --results DIR/results"))
                 .contains("lost update: in like + like");
         assertThat(
                         SearchPage.read(

@@ -185,6 +185,7 @@ final class NightlyIT {
                         ordeal(
                                 "nightly",
                                 suite("sim: register, bug: follower-read, runs: 1").toString(),
+                                "--date=2027-01-09",
                                 "--results",
                                 results.toString()))
                 .isEqualTo(1);

@@ -71,6 +71,7 @@ final class ActionIT {
         step.environment().putAll(variables);
         step.environment().put("RUNNER_TEMP", runner.toString());
         step.environment().put("INPUT_SUITE", "suite.yaml");
+        step.environment().put("INPUT_NIGHTLY_OPTIONS", "--date 2027-01-09");
         step.environment().merge("PATH", runner + "/bin", (path, bin) -> bin + ":" + path);
         return NewJvm.outputOf(
                 step.directory(directory.toFile()).redirectErrorStream(true).start());

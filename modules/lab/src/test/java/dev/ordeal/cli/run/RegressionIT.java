@@ -46,7 +46,7 @@ final class RegressionIT {
                 directory.resolve("suite.yaml"),
                 "budget: 5m\ncampaigns: {kept: {plans: %s/clone/regressions}}\n"
                         .formatted(directory));
-        assertThat(ordeal(1, "nightly DIR/suite.yaml"))
+        assertThat(ordeal(1, "nightly DIR/suite.yaml --date 2027-01-09"))
                 .contains("linearizable")
                 .doesNotContain("pessimist");
         assertThat(

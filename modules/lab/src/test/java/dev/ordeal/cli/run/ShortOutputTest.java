@@ -199,7 +199,7 @@ final class ShortOutputTest {
                         folder.resolve("suite.yaml"),
                         "campaigns: {disks: {run: register, cluster: sim, faults: 'disk:flip', time: 8s, rate: 20, runs: 3}}");
 
-        List<String> lines = ordeal(0, "nightly " + suite);
+        List<String> lines = ordeal(0, "nightly " + suite + " --date 2027-01-09");
 
         assertIsShort(lines, "VALID: no violation");
         assertThat(lines)

@@ -70,7 +70,7 @@ final class TallyIT {
                                 ordeal(EXPLORE + " --tries 5"),
                                 ordeal("merge --results explore"),
                                 ordeal("retest " + planOfARun() + " --tries 2"),
-                                ordeal("nightly suite.yaml")))
+                                ordeal("nightly suite.yaml --date 2027-01-09")))
                 .allSatisfy(output -> assertThat(output).endsWith("exit code " + exitCode));
     }
 

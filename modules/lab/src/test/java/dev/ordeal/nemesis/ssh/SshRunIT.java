@@ -136,7 +136,7 @@ final class SshRunIT {
         Files.writeString(
                 project.resolve("suite.yaml"),
                 "campaigns: {staging: {run: register, system: ordeal.yaml, cluster: ssh, hosts: [c, b], time: 3s, rate: 20, runs: 1}}");
-        assertThat(ordeal("nightly suite.yaml"))
+        assertThat(ordeal("nightly suite.yaml --date 2027-01-09"))
                 .contains("no violation in 1 run")
                 .endsWith("exit code 0");
     }
