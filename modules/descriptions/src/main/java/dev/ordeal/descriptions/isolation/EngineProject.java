@@ -65,7 +65,7 @@ public final class EngineProject {
 
     private volatile @Nullable OwnVolumes volumes;
 
-    /// False before the start, and if Compose has failed before it created a container, as in a build.
+    /// Whether Compose has created a container. A start that fails in a build creates none.
     private volatile boolean hasContainers;
 
     /// @throws IOException if the engine is on another machine
@@ -162,14 +162,10 @@ public final class EngineProject {
 
     private void startContainers() throws IOException {
         List<Path> files = List.of(resources.composeFile());
-        hasContainers = true;
         try {
             var _ = Commands.run(compose(files, "up", "-d", "--build"), directory, START_LIMIT);
+            hasContainers = true;
         } catch (Commands.Failed e) {
-            hasContainers =
-                    !Commands.standardOutput(
-                                    compose(files, "ps", "-a", "-q"), directory, CONFIG_LIMIT)
-                            .isBlank();
             String quoted =
                     e.lastLines(QUOTED_LINES).stream()
                             .map(NodeLog::withoutColours)
@@ -177,6 +173,18 @@ public final class EngineProject {
                             .collect(Collectors.joining());
             throw new IOException(
                     "Compose cannot start %s:%s".formatted(request.files.getFirst(), quoted), e);
+        } finally {
+            hasContainers = hasContainers || isAnyContainerListed(files);
+        }
+    }
+
+    private boolean isAnyContainerListed(List<Path> files) {
+        try {
+            List<String> command = compose(files, "ps", "-a", "-q");
+            return !Commands.standardOutput(command, directory, CONFIG_LIMIT).isBlank();
+        } catch (IOException e) {
+            // This error must not replace the one that says why the start has failed.
+            return false;
         }
     }
 
