@@ -136,8 +136,8 @@ public final class Trial {
         }
     }
 
-    /// Returns whether a node claims to lead within the time of an election. That time counts from now, because the requests
-    /// may have used up the time of the first election, and a single query can time out.
+    /// Returns whether a node claims to lead within the time of an election. It asks repeatedly, because a query can time out.
+    /// The time counts from now, because the requests may have lasted until `electedByNanos`.
     private boolean awaitLeader() {
         long deadline = loop.nanos() + FIRST_ELECTION.toNanos();
         while (loop.runUntil(cluster.leaders()).isEmpty()) {

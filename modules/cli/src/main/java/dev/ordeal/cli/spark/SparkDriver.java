@@ -40,7 +40,7 @@ public final class SparkDriver {
             sun.nio.ch sun.nio.cs sun.security.action sun.security.krb5 sun.util.calendar
             """;
 
-    /// The options of the driver and the executors, taken from the launcher. Those with `-XX` make simulations faster; only Linux
+    /// The options of the driver and the executors, copied from `bin/jvm.sh`. Those with `-XX` make simulations faster; only Linux
     /// has huge pages. The last one keeps SLF4J from warning that it finds both Spark's provider and ours.
     private static final List<String> JVM_OPTIONS =
             List.of(

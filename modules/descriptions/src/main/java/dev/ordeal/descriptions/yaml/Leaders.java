@@ -137,7 +137,7 @@ final class Leaders {
                                     .formatted(format.result());
             throw new ClusterException(
                     "%s answered the leader query with %s: %s"
-                            .formatted(node.id(), NodeLog.joinLines(text), advice));
+                            .formatted(node.id(), NodeLog.toShortLine(text), advice));
         }
         return said;
     }
@@ -196,7 +196,7 @@ final class Leaders {
         if (named.isEmpty()) {
             throw new ClusterException(
                     "%s listed the members as %s: the list must contain their names, such as %s, or their addresses"
-                            .formatted(leader.id(), NodeLog.joinLines(answer), leader.id()));
+                            .formatted(leader.id(), NodeLog.toShortLine(answer), leader.id()));
         }
         return named;
     }

@@ -37,8 +37,8 @@ public final class NodeLog {
         return spaced.length() <= MAX_LENGTH ? spaced : spaced.substring(0, MAX_LENGTH) + "…";
     }
 
-    /// Returns a text of several lines, such as a node's answer, as one line for a message.
-    public static String joinLines(String text) {
+    /// Joins the lines of a text, such as a node's answer, and cuts the result to the length that a message may quote.
+    public static String toShortLine(String text) {
         return shown(text.strip().replaceAll("\\s+", " "));
     }
 

@@ -50,11 +50,11 @@ public record StatusReader(ClusterSpec spec, NodeHost host, NodeLives lives, Nod
                     .quoteStatus(host.outside(node), QUOTE_TIMEOUT)
                     .map(text ->
                             "%s answered the leader query with \"%s\""
-                                    .formatted(node, NodeLog.joinLines(text)));
+                                    .formatted(node, NodeLog.toShortLine(text)));
         } catch (IOException e) {
             return Optional.of(
                     "the leader query of %s ended with: %s"
-                            .formatted(node, NodeLog.joinLines(String.valueOf(e.getMessage()))));
+                            .formatted(node, NodeLog.toShortLine(String.valueOf(e.getMessage()))));
         }
     }
 
