@@ -3,7 +3,7 @@ package dev.ordeal.descriptions.yaml;
 import dev.ordeal.descriptions.yaml.LeaderAnswer.Meaning;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
-import dev.ordeal.nemesis.cluster.logs.NodeLog;
+import dev.ordeal.nemesis.cluster.OneLine;
 import dev.ordeal.nemesis.system.Address;
 import dev.ordeal.nemesis.system.Membership.Change;
 import dev.ordeal.nemesis.system.NodeStatus;
@@ -137,7 +137,7 @@ final class Leaders {
                                     .formatted(format.result());
             throw new ClusterException(
                     "%s answered the leader query with %s: %s"
-                            .formatted(node.id(), NodeLog.toShortLine(text), advice));
+                            .formatted(node.id(), OneLine.quote(text), advice));
         }
         return said;
     }
@@ -196,7 +196,7 @@ final class Leaders {
         if (named.isEmpty()) {
             throw new ClusterException(
                     "%s listed the members as %s: the list must contain their names, such as %s, or their addresses"
-                            .formatted(leader.id(), NodeLog.toShortLine(answer), leader.id()));
+                            .formatted(leader.id(), OneLine.quote(answer), leader.id()));
         }
         return named;
     }

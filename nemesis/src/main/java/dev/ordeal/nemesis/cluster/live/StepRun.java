@@ -11,6 +11,7 @@ import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterException;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.NodeHost;
+import dev.ordeal.nemesis.cluster.OneLine;
 import dev.ordeal.nemesis.cluster.ProbeResult;
 import dev.ordeal.nemesis.cluster.Workers;
 import dev.ordeal.nemesis.cluster.supervision.NodeLives;
@@ -258,7 +259,7 @@ final class StepRun {
 
     static String explain(Throwable failure) {
         boolean isSentence = failure instanceof IOException || failure instanceof ClusterException;
-        return Chores.oneLine(
+        return OneLine.quote(
                 isSentence && failure.getMessage() != null
                         ? failure.getMessage()
                         : failure.toString());
@@ -266,7 +267,7 @@ final class StepRun {
 
     private static String describe(FaultStep step) {
         return switch (step.action()) {
-            case FaultStep.Run run -> Chores.oneLine(run.text());
+            case FaultStep.Run run -> OneLine.quote(run.text());
             case FaultStep.Start start -> "start";
             case FaultStep.Cut links -> "cut";
             case FaultStep.Wait wait -> "wait";
@@ -326,7 +327,7 @@ final class StepRun {
                                                 node,
                                                 output.isBlank()
                                                         ? ""
-                                                        : ": " + Chores.oneLine(output))));
+                                                        : ": " + OneLine.quote(output))));
     }
 
     private String runWithRetries(FaultStep step, FaultStep.Run run, StepScope scope)
@@ -425,7 +426,7 @@ final class StepRun {
                                     }
                                     setLaunch(node, launchWith(node, arguments));
                                     report.add(
-                                            Chores.oneLine(
+                                            OneLine.quote(
                                                     "started %s %s"
                                                             .formatted(
                                                                     node,

@@ -37,11 +37,6 @@ public final class NodeLog {
         return spaced.length() <= MAX_LENGTH ? spaced : spaced.substring(0, MAX_LENGTH) + "…";
     }
 
-    /// Joins the lines of a text, such as a node's answer, and cuts the result to the length that a message may quote.
-    public static String toShortLine(String text) {
-        return shown(text.strip().replaceAll("\\s+", " "));
-    }
-
     public static String withoutColours(String line) {
         return line.indexOf(ESCAPE) < 0 ? line : COLOUR.matcher(line).replaceAll("");
     }

@@ -3,8 +3,8 @@ package dev.ordeal.nemesis.cluster.supervision;
 import dev.ordeal.nemesis.NodeId;
 import dev.ordeal.nemesis.cluster.ClusterSpec;
 import dev.ordeal.nemesis.cluster.NodeHost;
+import dev.ordeal.nemesis.cluster.OneLine;
 import dev.ordeal.nemesis.cluster.Workers;
-import dev.ordeal.nemesis.cluster.logs.NodeLog;
 import dev.ordeal.nemesis.system.Leadership;
 import dev.ordeal.nemesis.system.NodeStatus;
 import java.io.IOException;
@@ -50,11 +50,11 @@ public record StatusReader(ClusterSpec spec, NodeHost host, NodeLives lives, Nod
                     .quoteStatus(host.outside(node), QUOTE_TIMEOUT)
                     .map(text ->
                             "%s answered the leader query with \"%s\""
-                                    .formatted(node, NodeLog.toShortLine(text)));
+                                    .formatted(node, OneLine.quote(text)));
         } catch (IOException e) {
             return Optional.of(
                     "the leader query of %s ended with: %s"
-                            .formatted(node, NodeLog.toShortLine(String.valueOf(e.getMessage()))));
+                            .formatted(node, OneLine.quote(String.valueOf(e.getMessage()))));
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.ordeal.nemesis.cluster.live;
+package dev.ordeal.nemesis.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 final class OneLineTest {
     @Test
     void aLongOutputKeepsNoPartOfAToken() {
-        assertThat(Chores.oneLine("rejected\n\"" + "eyJh.b-3_".repeat(500) + "\" twice"))
+        assertThat(OneLine.quote("rejected\n\"" + "eyJh.b-3_".repeat(500) + "\" twice"))
                 .isEqualTo("rejected \" … \" twice");
     }
 }
